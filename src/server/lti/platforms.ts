@@ -25,15 +25,19 @@ const platformSchema = z.strictObject({
   grades: z.optional(z.array(webAddress)),
 });
 
-const settingsSchema = z.strictObject({
+/** The contents of `lti.json`. */
+export const ltiSettingsSchema = z.strictObject({
   /** Where browsers reach this server. */
-  address: webAddress,
+  address: z.pipe(
+    webAddress,
+    z.transform((text) => new URL(text).href.replace(/\/*$/, '/')),
+  ),
   platforms: z.array(platformSchema),
 });
 
 /** A learning platform that may launch levels here, as `lti.json` has it. */
 export type Platform = z.infer<typeof platformSchema>;
-export type LtiSettings = z.infer<typeof settingsSchema>;
+export type LtiSettings = z.infer<typeof ltiSettingsSchema>;
 
 /** Reads `lti.json`, or says what is wrong in it and where. */
 export function readLtiSettings(text: string): Result<LtiSettings, string> {
@@ -43,11 +47,8 @@ export function readLtiSettings(text: string): Result<LtiSettings, string> {
   } catch (error) {
     return err((error as Error).message);
   }
-  const parsed = settingsSchema.safeParse(value);
-  if (parsed.success) {
-    const { href } = new URL(parsed.data.address);
-    return ok({ ...parsed.data, address: href.replace(/\/*$/, '/') });
-  }
+  const parsed = ltiSettingsSchema.safeParse(value);
+  if (parsed.success) return ok(parsed.data);
   const [issue] = parsed.error.issues;
   return err(`${issue?.path.join('.') || 'the file'}: ${issue?.message}`);
 }
