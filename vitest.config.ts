@@ -5,13 +5,15 @@ import { levelsPlugin } from './scripts/vite/levels-plugin.ts';
 import { textsPlugin } from './scripts/vite/texts-plugin.ts';
 import { ClosingLineReporter } from './test/support/closing-line-reporter.ts';
 import { LongestFirst } from './test/support/longest-first.ts';
+import { SkipsAndRetriesReporter } from './test/support/skips-and-retries-reporter.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const exclude = [...configDefaults.exclude, 'test/arch/planted/**'];
 const ARCH_TESTS = ['test/arch/**/*.test.ts'];
-/** Random runs. */
-const PROPERTY_TESTS = ['test/properties/**/*.test.ts'];
+const SLOW_TESTS = ['test/**/*.slow.test.{ts,tsx}'];
 const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
+/** The only browser test in `npm test`. */
+const SMOKE_TESTS = ['test/e2e/first-five-minutes.test.ts'];
 /** A look at every screen. */
 const SCREEN_TESTS = ['test/e2e/screens-*.test.ts'];
 /** What counts frames and compares pictures has the machine to itself. */
@@ -23,7 +25,6 @@ const MAIN_TESTS = [
   'determinism',
   'event-viewer-story',
   'exam',
-  'first-five-minutes',
   'imported-files',
   'keys-and-drags',
   'last-one-out',
@@ -31,6 +32,25 @@ const MAIN_TESTS = [
   'steps-and-moments',
   'wizards-refused',
 ].map((name) => `test/e2e/${name}.test.ts`);
+
+/** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
+const SOAK_SIZES = {
+  CLUSTER_ROOM_CLASS: '2,28,20',
+  EXTRA_WAYS: '40',
+  GOOD_PRACTICE_SEEDS: '25',
+  LEVEL_SEEDS: '50',
+  LIVENESS_SEEDS: '10000',
+  LMS_LEARNERS: '100',
+  POSTGRES_RESTARTS: '20',
+  RANDOM_SEQUENCES: '100000',
+};
+/** The tests that read those variables. */
+const SOAK_TESTS = [
+  'test/{properties,server}/**/*.slow.test.ts',
+  'test/levels/prove-levels.slow.test.ts',
+  'test/unit/lms/learners*.test.ts',
+];
+const SOAK_BROWSER_TESTS = ['test/e2e/classroom.test.ts'];
 
 /** Groups run one after the other, so that the browser has the machine to itself. */
 const GROUP = { node: 0, browser: 1, canvas: 2 };
@@ -57,7 +77,7 @@ function inBrowser(name: string, include: readonly string[], without: readonly s
     include: [...include],
     exclude: [...exclude, ...without],
     globalSetup: ['test/support/serve-built-app.ts'],
-    // A page in a browser that shares two processors with others is now and then stopped by what no player meets.
+    // A busy machine can stall a page. Every retried test is listed at the end of the run.
     retry: 1,
     testTimeout: 300_000,
     hookTimeout: 120_000,
@@ -66,42 +86,45 @@ function inBrowser(name: string, include: readonly string[], without: readonly s
   };
 }
 
-export default defineConfig({
+/** `npm test`. It never retries a test. */
+const FAST_TIER = [
+  inNode('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...ARCH_TESTS, ...SLOW_TESTS]),
+  { ...inNode('arch', ARCH_TESTS, SLOW_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
+  { ...inBrowser('smoke', SMOKE_TESTS), retry: 0 },
+];
+
+/** `npm run test:slow`. */
+const SLOW_TIER = [
+  { ...inNode('slow', SLOW_TESTS, BROWSER_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
+  { ...inBrowser('screens', SCREEN_TESTS), testTimeout: 900_000 },
+  inBrowser('main', MAIN_TESTS),
+  inBrowser('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...MAIN_TESTS, ...SCREEN_TESTS, ...CANVAS_TESTS]),
+  {
+    ...inBrowser('canvas', CANVAS_TESTS),
+    fileParallelism: false,
+    maxWorkers: 1,
+    sequence: { groupOrder: GROUP.canvas },
+  },
+];
+
+/** `npm run test:soak`. */
+const SOAK = [inNode('soak', SOAK_TESTS), inBrowser('soak-browser', SOAK_BROWSER_TESTS)].map((project) => ({
+  ...project,
+  env: Object.fromEntries(Object.entries(SOAK_SIZES).filter(([name]) => !process.env[name])),
+  retry: 0,
+  testTimeout: 3_600_000,
+}));
+
+export default defineConfig(({ mode }) => ({
   plugins: [levelsPlugin({ root }), levelFilesPlugin({ root }), textsPlugin()],
   test: {
-    reporters: ['default', new ClosingLineReporter()],
+    reporters: ['default', new SkipsAndRetriesReporter(), new ClosingLineReporter()],
     sequence: { sequencer: LongestFirst },
     // What several files import is read once a worker. No test may leave anything behind in a module.
     isolate: false,
-    projects: [
-      {
-        extends: true,
-        test: inNode(
-          'unit',
-          ['test/**/*.test.{ts,tsx}'],
-          [...BROWSER_TESTS, ...ARCH_TESTS, ...PROPERTY_TESTS],
-        ),
-      },
-      { extends: true, test: inNode('properties', PROPERTY_TESTS) },
-      {
-        extends: true,
-        test: { ...inNode('arch', ARCH_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
-      },
-      { extends: true, test: { ...inBrowser('screens', SCREEN_TESTS), testTimeout: 900_000 } },
-      { extends: true, test: inBrowser('main', MAIN_TESTS) },
-      {
-        extends: true,
-        test: inBrowser('e2e', BROWSER_TESTS, [...MAIN_TESTS, ...SCREEN_TESTS, ...CANVAS_TESTS]),
-      },
-      {
-        extends: true,
-        test: {
-          ...inBrowser('canvas', CANVAS_TESTS),
-          fileParallelism: false,
-          maxWorkers: 1,
-          sequence: { groupOrder: GROUP.canvas },
-        },
-      },
-    ],
+    projects: (mode === 'soak' ? SOAK : [...FAST_TIER, ...SLOW_TIER]).map((test) => ({
+      extends: true,
+      test,
+    })),
   },
-});
+}));

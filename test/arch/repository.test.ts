@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-const IGNORED = new Set(['.git', '.cache', 'node_modules', 'dist', 'test-results']);
+const IGNORED = new Set(['.git', '.cache', 'node_modules', 'dist', 'program', 'test-results']);
 const BINARY = /\.(png|jpg|webp|woff2?|mp3|ogg|wav|ico)$/;
 /** This file spells out what it looks for. */
 const SELF = 'test/arch/repository.test.ts';
@@ -20,7 +20,8 @@ function projectFiles(): readonly string[] {
 function filesBelow(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return IGNORED.has(entry.name) ? [] : filesBelow(path);
+    if (IGNORED.has(entry.name)) return [];
+    if (entry.isDirectory()) return filesBelow(path);
     return [relative('.', path).split(sep).join('/')];
   });
 }

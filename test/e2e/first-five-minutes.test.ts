@@ -1,26 +1,32 @@
 import { expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { hasBrowser } from '../support/find-chromium.ts';
 import { followCoach } from '../support/play/follow-coach.ts';
 
-it('somebody new comes from the title to a medal by keyboard, following the coach alone', {
-  timeout: 240_000,
-}, async () => {
-  const page = await newPage(await workerBrowser(), { reducedMotion: true });
-  await page.goto(inject('baseUrl'));
-  const start = page.getByRole('link', { name: 'Start now' });
-  await start.waitFor();
-  while (!(await start.evaluate((link) => link === document.activeElement))) await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
-  await page.getByRole('region', { name: 'Coach' }).waitFor();
-  // Who sees nothing hears what to do, and the key.
-  await page
-    .getByRole('status')
-    .filter({ hasText: 'Drag a cable' })
-    .filter({ hasText: 'F9 leads there.' })
-    .waitFor();
+it.runIf(hasBrowser())(
+  'a new player follows the coach from the title to a medal by keyboard',
+  {
+    timeout: 240_000,
+  },
+  async () => {
+    const page = await newPage(await workerBrowser(), { reducedMotion: true });
+    await page.goto(inject('baseUrl'));
+    const start = page.getByRole('link', { name: 'Start now' });
+    await start.waitFor();
+    while (!(await start.evaluate((link) => link === document.activeElement)))
+      await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await page.getByRole('region', { name: 'Coach' }).waitFor();
+    // Who sees nothing hears what to do, and the key.
+    await page
+      .getByRole('status')
+      .filter({ hasText: 'Drag a cable' })
+      .filter({ hasText: 'F9 leads there.' })
+      .waitFor();
 
-  expect(await followCoach(page)).toMatch(/NODE2 · NIC1.*Plug in.*power/is);
-  await page.getByText('Gold').first().waitFor();
-  expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
-});
+    expect(await followCoach(page)).toMatch(/NODE2 · NIC1.*Plug in.*power/is);
+    await page.getByText('Gold').first().waitFor();
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  },
+);

@@ -3,13 +3,13 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The files that take longest, the longest first. */
 const LONGEST = [
-  'test/levels/prove-levels.test.ts',
-  'test/properties/harmless-extras.test.ts',
+  'test/levels/prove-levels.slow.test.ts',
+  'test/properties/harmless-extras.slow.test.ts',
   'test/e2e/package-from-git.test.ts',
   'test/arch/toolchain.test.ts',
-  'test/properties/liveness.test.ts',
-  'test/properties/random-commands-1.test.ts',
-  'test/properties/random-commands-2.test.ts',
+  'test/properties/liveness.slow.test.ts',
+  'test/properties/random-commands-1.slow.test.ts',
+  'test/properties/random-commands-2.slow.test.ts',
   'test/e2e/screens-windows.test.ts',
   'test/e2e/screens-cluster.test.ts',
   'test/e2e/screens-administration.test.ts',

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import ts from 'typescript';
 
 /** A change of one file of the product that exists only for the compiler. */
@@ -26,7 +27,7 @@ export function complaintsAbout(
     if (!text.includes(plant.find)) throw new Error(`${plant.path} has no "${plant.find}"`);
     return text.replace(plant.find, plant.replace);
   };
-  const isFollowed = (name: string) => follow.some((start) => name.startsWith(ts.sys.resolvePath(start)));
+  const isFollowed = (name: string) => follow.some((start) => resolve(name).startsWith(resolve(start)));
   host.resolveModuleNameLiterals = (literals, from) =>
     literals.map(({ text }) => {
       const found = ts.resolveModuleName(text, from, options, host);

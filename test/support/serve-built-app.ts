@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 import { build, type PreviewServer, preview } from 'vite';
 import type { TestProject } from 'vitest/node';
-import { findChromium } from './find-chromium.ts';
+import { findChromium, hasBrowser } from './find-chromium.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -12,10 +12,11 @@ declare module 'vitest' {
 
 /**
  * Vitest's set-up of the browser tests: builds the app as a player gets it and serves it on a free loopback port.
- * `CLUSTER_ROOM_BASE_URL` replaces both with a server that already runs, for work on one test. Without a browser the run
- * ends here, before any test.
+ * `CLUSTER_ROOM_BASE_URL` replaces both with a server that already runs, for work on one test. Without a browser, the
+ * smoke test is skipped and any other browser project fails here, before the first test.
  */
 export default async function serveBuiltApp(project: TestProject): Promise<() => Promise<void>> {
+  if (project.name === 'smoke' && !hasBrowser()) return async () => {};
   findChromium();
   const running = process.env['CLUSTER_ROOM_BASE_URL'];
   if (running !== undefined && running !== '') {

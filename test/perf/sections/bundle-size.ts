@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { launchAsPlayed, newPage } from '../../support/browser.ts';
 import type { BenchSection, Measurement } from '../measure.ts';
 import { type Site, serveApp } from '../sites.ts';
@@ -16,22 +16,7 @@ export const bundleSize: BenchSection = {
     const site = await serveApp();
     const browser = await launchAsPlayed();
     try {
-      const page = await newPage(browser);
-      const scripts = watchScripts(page, site);
-      await page.goto(`${site.url}#/`);
-      await page.getByRole('heading', { level: 1 }).first().waitFor();
-      await page.goto(`${site.url}#/course`);
-      await page.getByRole('heading', { level: 1 }).first().waitFor();
-      await page.waitForLoadState('networkidle');
-      const course = weigh(scripts, site);
-      await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);
-      await page.locator('canvas').first().waitFor();
-      await page.waitForLoadState('networkidle');
-      const room = weigh(scripts, site);
-      return [
-        row('JavaScript for title and course map', course, COURSE_LIMIT_KB),
-        row('JavaScript for the room in all', room, ROOM_LIMIT_KB),
-      ];
+      return await measureBundleSize(browser, site);
     } finally {
       await browser.close();
       await site.close();
@@ -39,12 +24,35 @@ export const bundleSize: BenchSection = {
   },
 };
 
+type Build = Pick<Site, 'url' | 'folder'>;
+
+/** Measures a served build against the size budgets. The slow tier also runs this, on its own build. */
+export async function measureBundleSize(browser: Browser, site: Build): Promise<readonly Measurement[]> {
+  const page = await newPage(browser);
+  const scripts = watchScripts(page, site);
+  await page.goto(`${site.url}#/`);
+  await page.getByRole('heading', { level: 1 }).first().waitFor();
+  await page.goto(`${site.url}#/course`);
+  await page.getByRole('heading', { level: 1 }).first().waitFor();
+  await page.waitForLoadState('networkidle');
+  const course = weigh(scripts, site);
+  await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);
+  await page.locator('canvas').first().waitFor();
+  await page.waitForLoadState('networkidle');
+  const room = weigh(scripts, site);
+  await page.context().close();
+  return [
+    row('JavaScript for title and course map', course, COURSE_LIMIT_KB),
+    row('JavaScript for the room in all', room, ROOM_LIMIT_KB),
+  ];
+}
+
 interface Weight {
   readonly kilobytes: number;
   readonly files: number;
 }
 
-function watchScripts(page: Page, site: Site): Set<string> {
+function watchScripts(page: Page, site: Build): Set<string> {
   const scripts = new Set<string>();
   page.on('response', (response) => {
     const { pathname, origin } = new URL(response.url());
@@ -53,7 +61,7 @@ function watchScripts(page: Page, site: Site): Set<string> {
   return scripts;
 }
 
-function weigh(scripts: ReadonlySet<string>, site: Site): Weight {
+function weigh(scripts: ReadonlySet<string>, site: Build): Weight {
   const bytes = [...scripts].map(
     (path) => gzipSync(readFileSync(join(site.folder, path)), { level: 9 }).length,
   );

@@ -2,20 +2,29 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isAvailable, type Prerequisite } from '../prerequisite.ts';
 
 /** Where Debian keeps the programs of PostgreSQL; others have them on the path. */
 const DEBIAN = '/usr/lib/postgresql';
 
 function programOf(name: string): string {
+  const configured = process.env['POSTGRES_BIN'];
+  if (configured) return join(configured, name);
   const versions = existsSync(DEBIAN) ? readdirSync(DEBIAN).sort() : [];
   const newest = versions.at(-1);
   return newest === undefined ? name : join(DEBIAN, newest, 'bin', name);
 }
 
-/** Whether a PostgreSQL is installed that a test can start for itself. */
-export function hasPostgres(): boolean {
-  return spawnSync(programOf('postgres'), ['--version']).status === 0;
-}
+/** The server programs that tests need to start their own PostgreSQL instance. */
+export const postgresPrerequisite: Prerequisite = {
+  remedy:
+    'PostgreSQL was not found. Install it (on Debian: apt install postgresql), ' +
+    'or set POSTGRES_BIN to the folder that contains postgres, initdb and pg_ctl.',
+  isInstalled: () => spawnSync(programOf('postgres'), ['--version']).status === 0,
+};
+
+/** Whether PostgreSQL tests can run. Throws in CI if they cannot. */
+export const hasPostgres = (): boolean => isAvailable(postgresPrerequisite);
 
 /** PostgreSQL refuses to run as root. */
 function run(name: string, ...words: readonly string[]): void {

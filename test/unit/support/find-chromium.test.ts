@@ -1,6 +1,6 @@
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { findChromium } from '../../support/find-chromium.ts';
 
@@ -8,6 +8,7 @@ describe('the browser of the tests', () => {
   let folder: string;
   const install = (name: string) => {
     const file = join(folder, name);
+    mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, '');
     chmodSync(file, 0o755);
     return file;
@@ -25,7 +26,7 @@ describe('the browser of the tests', () => {
   it('is the one that CHROME_PATH names', () => {
     install('chromium');
     vi.stubEnv('CHROME_PATH', process.execPath);
-    expect(findChromium()).toBe(process.execPath);
+    expect(findChromium('linux')).toBe(process.execPath);
   });
 
   it('is not looked for elsewhere when CHROME_PATH names none', () => {
@@ -36,12 +37,25 @@ describe('the browser of the tests', () => {
 
   it('is an installed one, the headless shell before others', () => {
     const chromium = install('chromium');
-    expect(findChromium()).toBe(chromium);
+    expect(findChromium('linux')).toBe(chromium);
     const shell = install('chromium-headless-shell');
-    expect(findChromium()).toBe(shell);
+    expect(findChromium('linux')).toBe(shell);
+  });
+
+  it.each([
+    ['win32', 'PROGRAMFILES', 'Google/Chrome/Application/chrome.exe'],
+    ['win32', 'PROGRAMFILES(X86)', 'Microsoft/Edge/Application/msedge.exe'],
+    ['win32', 'LOCALAPPDATA', 'Chromium/Application/chrome.exe'],
+    ['darwin', 'HOME', 'Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
+    ['linux', 'PATH', 'microsoft-edge'],
+  ] as const)('is found on %s under %s', (platform, variable, program) => {
+    for (const name of ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA']) vi.stubEnv(name, '');
+    vi.stubEnv(variable, folder);
+    const executable = install(program);
+    expect(findChromium(platform)).toBe(executable);
   });
 
   it('is asked for by the name of its package when none is there', () => {
-    expect(findChromium).toThrow('apt install chromium-headless-shell');
+    expect(() => findChromium('linux')).toThrow('apt install chromium-headless-shell');
   });
 });

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { proveLevel } from '../../src/authoring/prove-level.ts';
 import { builtInLevels, loadLevel } from '../../src/cli/load-level.ts';
 
-/** `sim levels` proves on more. */
-const PROOF = { seeds: 8, deepSeeds: 2 };
+const PROOF = { seeds: Number(process.env['LEVEL_SEEDS'] ?? 8), deepSeeds: 2 };
 
 describe.each(builtInLevels())('level %s', (id) => {
   it(`is won by its solution on ${PROOF.seeds} seeds, lost by doing nothing, and judges its blunders`, () => {

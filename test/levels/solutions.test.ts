@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { checkInvariants } from '#domain';
+import { createSession, dealLevel, runScript } from '#session';
+import { builtInLevels } from '../../src/cli/load-level.ts';
+import { levelCalled } from './support.ts';
+
+/** The slow tier validates each level on seeds 1 to 8. */
+const seed = 9;
+
+it.each(builtInLevels())('the solution of level %s earns gold', (id) => {
+  const level = levelCalled(id);
+  const session = createSession({ level, seed });
+  const { refused } = runScript(session, dealLevel(level, seed).reference, level.setup.deadlineMs + 1);
+  expect(refused).toEqual([]);
+  expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+  expect(checkInvariants(session.frame().world)).toEqual([]);
+});

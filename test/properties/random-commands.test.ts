@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest';
+import { runRandomSequences } from './random-runs.ts';
+
+const RUNS = 300;
+/** The slow tier uses seeds 1 and 2. */
+const SEED = 3;
+
+test(`${RUNS} random sequences of commands and faults break no invariant`, { timeout: 600_000 }, () => {
+  expect(runRandomSequences(RUNS, SEED)).toBe(RUNS);
+});
