@@ -1,9 +1,8 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { homedir, networkInterfaces } from 'node:os';
 import { basename, extname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import open from 'open';
-import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
   type ClassServer,
@@ -13,26 +12,24 @@ import {
   makeClassServer,
   openPostgres,
   openSqlite,
-  readLtiSettings,
   toolAddresses,
 } from '#server';
-import { parseArguments, portOf, type UsageError } from './arguments.ts';
 import { classFiles } from './game-server.ts';
 import { examSource } from './items/exam-source.ts';
 import { builtInLevels, loadLevel } from './load-level.ts';
-import { exitCodes, type Output, reportLevelErrors, reportUsage } from './output.ts';
+import { readLtiFile } from './lti-file.ts';
+import { exitCodes, type Output, reportLevelErrors, reportUsage, type UsageError } from './output.ts';
 
-const DEFAULT_PORT = 8080;
 /** Everybody in the room has to reach it. */
 const EVERYWHERE = '0.0.0.0';
 
-const usage = `Serves a class: one command on the trainer's computer, no internet.
-
-  cluster-room class [--port N] [--host ADDRESS] [--data FOLDER | --postgres ADDRESS] [--no-open]
-      Port ${DEFAULT_PORT} and all networks of this computer unless others are named. Classes are kept in FOLDER,
-      else in the home folder, and are there again at the next start. With PostgreSQL several such servers
-      can share them: postgres://user:password@host/database.
-      With lti.json in FOLDER learning platforms can launch levels here: see docs/lms.md.`;
+export interface ClassOptions {
+  readonly port: number;
+  readonly host?: string;
+  readonly data?: string;
+  readonly postgres?: string;
+  readonly open: boolean;
+}
 
 /** The addresses by which the computers of the room reach this one. */
 function addressesOf(host: string, port: number): readonly string[] {
@@ -68,16 +65,6 @@ function courseLevel(id: string): CompiledLevel | null {
   return level?.ok === true ? level.value : null;
 }
 
-/** The learning platforms that are registered beside the data; null without any. */
-function ltiIn(folder: string): Result<LtiSettings | null, UsageError> {
-  const file = join(folder, 'lti.json');
-  if (!existsSync(file)) return ok(null);
-  const settings = readLtiSettings(readFileSync(file, 'utf8'));
-  if (settings.ok) return settings;
-  const remedy = 'Correct it; docs/lms.md has an example.';
-  return err({ message: `${file}: ${settings.error}.`, remedy });
-}
-
 /** What has to be entered in a learning platform. */
 function ltiText(settings: LtiSettings): string {
   const { login, launch, keys } = toolAddresses(settings);
@@ -108,28 +95,11 @@ async function listen({ app }: ClassServer, port: number, host: string): Promise
 }
 
 /** Serves classes until it is interrupted; gives the exit code when there is nothing to serve. */
-export async function serveClass(words: readonly string[], output: Output): Promise<number> {
-  const parsed = parseArguments(words, {
-    port: true,
-    host: true,
-    data: true,
-    postgres: true,
-    'no-open': false,
-    help: false,
-  });
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const { options } = parsed.value;
-  if (options['help'] !== undefined) {
-    output.line(usage);
-    return exitCodes.ok;
-  }
-  const wanted = portOf(options['port'], DEFAULT_PORT);
-  if (!wanted.ok) return reportUsage(output, wanted.error);
-  const port = wanted.value;
-  const host = options['host'] ?? EVERYWHERE;
-  const folder = resolve(options['data'] ?? join(homedir(), '.cluster-room'));
-  const lti = ltiIn(folder);
-  if (!lti.ok) return reportUsage(output, lti.error);
+export async function serveClass(options: ClassOptions, output: Output): Promise<number> {
+  const { port, host = EVERYWHERE } = options;
+  const folder = resolve(options.data ?? join(homedir(), '.cluster-room'));
+  const lti = readLtiFile(folder, output);
+  if (!lti.ok) return lti.error;
   const { postgres } = options;
   if (postgres === undefined) mkdirSync(folder, { recursive: true });
   const database =
@@ -159,6 +129,6 @@ export async function serveClass(words: readonly string[], output: Output): Prom
   output.line(`For the class:   ${addresses.join('  or  ')}
 For the trainer: ${first}#/trainer   password ${server.password}${lti.value === null ? '' : ltiText(lti.value)}
 Ctrl+C ends it. Classes are kept in ${postgres === undefined ? folder : 'PostgreSQL'}.`);
-  if (options['no-open'] === undefined) await open(`${first}#/trainer`).catch(() => {});
+  if (options.open) await open(`${first}#/trainer`).catch(() => {});
   return exitCodes.ok;
 }

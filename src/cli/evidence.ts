@@ -15,7 +15,6 @@ import {
 import { jsonLimits } from '#files';
 import { openAnySave } from '#released';
 import { dealLevel } from '#session';
-import { parseArguments } from './arguments.ts';
 import { checkSignature, namedKey } from './check-signature.ts';
 import { readOwnStock, stockOf } from './items/own-stock.ts';
 import { readStock } from './items/read-stock.ts';
@@ -23,18 +22,18 @@ import { builtInLevels, loadLevel } from './load-level.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsage } from './output.ts';
 import { readJsonText } from './text-file.ts';
 
+export interface EvidenceOptions {
+  readonly key?: string;
+  readonly data?: string;
+}
+
 /** `evidence`: marks an exam again from its evidence, and checks its signature. Exit 0 it agrees, 1 it differs, 2 the file is damaged. */
-export async function evidence(words: readonly string[], output: Output): Promise<number> {
-  const parsed = parseArguments(words, { key: true, data: true });
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const [path, extra] = parsed.value.positional;
-  if (path === undefined || extra !== undefined)
-    return reportUsage(output, { message: 'Which evidence?', remedy: 'Write evidence FILE.' });
-  const named = await namedKey(parsed.value.options['key']);
+export async function evidence(path: string, options: EvidenceOptions, output: Output): Promise<number> {
+  const named = await namedKey(options.key);
   if (!named.ok) return reportUsage(output, named.error);
   const read = readEvidence(path, output);
   if (read === null) return exitCodes.badInput;
-  const folder = parsed.value.options['data'];
+  const folder = options.data;
   const builtIn = readStock();
   const own = folder === undefined ? null : readOwnStock(builtIn, folder);
   if (own?.ok === false) return reportLevelErrors(output, own.error);

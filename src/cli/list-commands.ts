@@ -2,17 +2,10 @@ import { commandKey } from '#content';
 import { type CommandType, commandSpecs } from '#domain';
 import { english } from '#i18n/english';
 import { fieldsOf } from '#levels';
-import { parseArguments } from './arguments.ts';
-import { exitCodes, type Output, reportUsage } from './output.ts';
+import { exitCodes, type JsonOption, type Output } from './output.ts';
 
 /** `commands`: every command with its fields and the place where the product has it. */
-export function listCommands(words: readonly string[], output: Output): number {
-  const parsed = parseArguments(words, { json: false });
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const [extra] = parsed.value.positional;
-  if (extra !== undefined) {
-    return reportUsage(output, { message: `"${extra}" is too much.`, remedy: 'Write commands [--json].' });
-  }
+export function listCommands({ json }: JsonOption, output: Output): number {
   const list = (Object.keys(commandSpecs) as CommandType[]).map((type) => {
     const spec = commandSpecs[type];
     return {
@@ -23,7 +16,7 @@ export function listCommands(words: readonly string[], output: Output): number {
       fields: fieldsOf(spec.schema()),
     };
   });
-  if (parsed.value.options.json !== undefined) {
+  if (json) {
     output.line(JSON.stringify(list, null, 2));
     return exitCodes.ok;
   }

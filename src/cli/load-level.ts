@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { compileParsedLevel } from '#authoring';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError, LevelPath, ProvableLevel } from '#levels';
-import type { UsageError } from './arguments.ts';
+import type { UsageError } from './output.ts';
 import { readLevelFolder } from './yaml-source.ts';
 
 /** Why a level could not be loaded: the command line was wrong, or the level is. */

@@ -1,7 +1,6 @@
 import { describeLevelError } from '#content';
 import { english } from '#i18n/english';
 import type { LevelError } from '#levels';
-import type { UsageError } from './arguments.ts';
 
 /** Exit codes: won (or all is well), not won (or not proved), bad input. */
 export const exitCodes = { ok: 0, notWon: 1, badInput: 2 } as const;
@@ -10,6 +9,16 @@ export const exitCodes = { ok: 0, notWon: 1, badInput: 2 } as const;
 export interface Output {
   line(text: string): void;
   error(text: string): void;
+}
+
+/** Invalid input on the command line, and how to correct it. */
+export interface UsageError {
+  readonly message: string;
+  readonly remedy: string;
+}
+
+export interface JsonOption {
+  readonly json?: boolean;
 }
 
 /** Reports wrong usage. */

@@ -13,47 +13,42 @@ import {
   scriptSchema,
 } from '#levels';
 import { createSession, runScript, type ScriptRun, type Session, type SparedList, sparedIn } from '#session';
-import { type Arguments, parseArguments, type UsageError } from './arguments.ts';
 import { type LoadError, loadLevel } from './load-level.ts';
-import { exitCodes, type Output, reportLevelErrors, reportUsage } from './output.ts';
+import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsage } from './output.ts';
 import { readSave } from './read-save.ts';
 import { reportLines, sparedLines, timelineLines } from './report-text.ts';
 import { readYamlFile } from './yaml-source.ts';
 
-const options = { solution: false, commands: true, from: true, seed: true, until: true, json: false };
+export interface PlayOptions extends JsonOption {
+  readonly solution?: boolean;
+  readonly commands?: string;
+  readonly from?: string;
+  readonly seed: number;
+  /** Simulated time in milliseconds. */
+  readonly until?: number;
+}
 
 /** `play`: runs a level with its solution, with a file of commands or with nobody at the keyboard, and prints the report. */
-export function play(words: readonly string[], output: Output): number | Promise<number> {
-  const parsed = parseArguments(words, options);
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  if (parsed.value.options.from !== undefined) return playFrom(parsed.value, output);
-  const wanted = readWishes(parsed.value);
-  if (!wanted.ok) return reportUsage(output, wanted.error);
-  const { name, seed } = wanted.value;
+export async function play(name: string | undefined, options: PlayOptions, output: Output): Promise<number> {
+  const { from, seed } = options;
+  if (name === undefined && from !== undefined) {
+    const session = await readSave(from, output);
+    return session === null ? exitCodes.badInput : playSession(session, options, output);
+  }
+  if (name === undefined || from !== undefined)
+    return reportUsage(output, {
+      message: 'Specify either a level or a save.',
+      remedy: 'Use play LEVEL or play --from SAVE.',
+    });
   const level = loadLevel(name);
   if (!level.ok) return reportLoadError(output, level.error);
-  return goOn(createSession({ level: level.value, seed }), wanted.value, parsed.value, output);
+  return playSession(createSession({ level: level.value, seed }), options, output);
 }
 
-/** Goes on from a save of any release; level and seed are the save's. */
-async function playFrom(given: Arguments, output: Output): Promise<number> {
-  const { from = '', seed, solution } = given.options;
-  if (given.positional.length > 0 || seed !== undefined || solution !== undefined) {
-    const remedy = 'Write play --from SAVE [--commands FILE.yaml].';
-    return reportUsage(output, {
-      message: 'Level, seed and solution belong to a run from its start.',
-      remedy,
-    });
-  }
-  const wanted = readWishes({ ...given, positional: [''] });
-  if (!wanted.ok) return reportUsage(output, wanted.error);
-  const session = await readSave(from, output);
-  return session === null ? exitCodes.badInput : goOn(session, wanted.value, given, output);
-}
-
-function goOn(session: Session, { untilMs, json }: Wishes, given: Arguments, output: Output): number {
+function playSession(session: Session, options: PlayOptions, output: Output): number {
+  const { until: untilMs, json } = options;
   const { level } = session;
-  const script = chooseScript(level, given);
+  const script = chooseScript(level, options);
   if (!script.ok) return reportLoadError(output, script.error);
   const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, level.setup.deadlineMs + 1);
   const run = runScript(session, script.value, limit);
@@ -73,46 +68,11 @@ export function reportLoadError(output: Output, error: LoadError): number {
   return error.kind === 'usage' ? reportUsage(output, error.error) : reportLevelErrors(output, error.errors);
 }
 
-interface Wishes {
-  readonly name: string;
-  readonly seed: number;
-  readonly untilMs: number | null;
-  readonly json: boolean;
-}
-
-function readWishes({ positional, options: given }: Arguments): Result<Wishes, UsageError> {
-  const [name, extra] = positional;
-  if (name === undefined) return err({ message: 'Which level?', remedy: 'Write play LEVEL [--solution].' });
-  if (extra !== undefined) return err({ message: `"${extra}" is too much.`, remedy: 'Name one level.' });
-  if (given.solution !== undefined && given.commands !== undefined) {
-    return err({ message: '--solution and --commands exclude each other.', remedy: 'Give one of them.' });
-  }
-  const seed = Number(given.seed ?? '1');
-  if (!/^\d{1,10}$/.test(given.seed ?? '1') || seed > 0xffffffff) {
-    return err({
-      message: `"${given.seed}" is no seed.`,
-      remedy: 'A seed is a whole number from 0 to 4294967295.',
-    });
-  }
-  const until = given.until === undefined ? null : spanMs(given.until);
-  if (until !== null && Number.isNaN(until)) {
-    return err({ message: `"${given.until}" is no span of time.`, remedy: 'Write it as 90s, 90m or 1h30m.' });
-  }
-  return ok({ name, seed, untilMs: until, json: given.json !== undefined });
-}
-
-function spanMs(text: string): number {
-  const match = /^(?=\d)(?:(\d{1,4})h)?(?:(\d{1,6})m)?(?:(\d{1,7})s)?$/.exec(text);
-  if (match === null) return Number.NaN;
-  const [, hours = '0', minutes = '0', seconds = '0'] = match;
-  return ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1_000;
-}
-
 function chooseScript(
   level: CompiledLevel,
-  { options: given }: Arguments,
+  given: PlayOptions,
 ): Result<readonly ScriptedCommand[], LoadError> {
-  if (given.solution !== undefined) return ok(level.reference);
+  if (given.solution) return ok(level.reference);
   return given.commands === undefined ? ok([]) : readScript(given.commands);
 }
 

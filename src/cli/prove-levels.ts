@@ -3,25 +3,15 @@ import { describeFinding } from '#content';
 import { english } from '#i18n/english';
 import type { CompiledLevel } from '#levels';
 import { dealLevel } from '#session';
-import { parseArguments } from './arguments.ts';
 import { builtInLevels, loadLevel } from './load-level.ts';
-import { exitCodes, type Output, reportUsage } from './output.ts';
+import { exitCodes, type Output } from './output.ts';
 import { reportLoadError } from './play.ts';
 
 /** `levels`: checks every level, or those named, and proves the sound ones. */
-export function proveLevels(words: readonly string[], output: Output): number {
-  const parsed = parseArguments(words, { seeds: true });
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const seedsText = parsed.value.options.seeds ?? String(usualProof.seeds);
-  const seeds = Number(seedsText);
-  if (!/^[1-9]\d{0,3}$/.test(seedsText)) {
-    const remedy = 'Write a whole number from 1 to 9999.';
-    return reportUsage(output, { message: `"${seedsText}" is no number of seeds.`, remedy });
-  }
-  const { positional } = parsed.value;
-  const names = positional.length > 0 ? positional : builtInLevels();
+export function proveLevels(levels: readonly string[], seeds: number | undefined, output: Output): number {
+  const names = levels.length > 0 ? levels : builtInLevels();
   let code: number = exitCodes.ok;
-  for (const name of names) code = Math.max(code, proveOne(name, seeds, output));
+  for (const name of names) code = Math.max(code, proveOne(name, seeds ?? usualProof.seeds, output));
   return code;
 }
 

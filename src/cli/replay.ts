@@ -1,22 +1,15 @@
 import type { Session } from '#session';
-import { parseArguments } from './arguments.ts';
-import { exitCodes, type Output, reportUsage } from './output.ts';
+import { exitCodes, type JsonOption, type Output } from './output.ts';
 import { readSave } from './read-save.ts';
 import { reportLines } from './report-text.ts';
 
 /** `replay`: opens a save of any release and says how. Exit 0 when it opens, 2 when the save is no good. */
-export async function replay(words: readonly string[], output: Output): Promise<number> {
-  const parsed = parseArguments(words, { json: false });
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const [path, extra] = parsed.value.positional;
-  if (path === undefined || extra !== undefined) {
-    return reportUsage(output, { message: 'Which save?', remedy: 'Write replay FILE.' });
-  }
+export async function replay(path: string, { json }: JsonOption, output: Output): Promise<number> {
   const session = await readSave(path, output);
   if (session === null) return exitCodes.badInput;
   const report = session.report();
   const { length } = session.log();
-  if (parsed.value.options.json !== undefined) {
+  if (json) {
     const result = {
       ok: true,
       level: session.level.id,

@@ -10,17 +10,25 @@ import {
   type StepFailure,
   spanText,
 } from '#scenarios';
-import { type Arguments, parseArguments, type UsageError } from './arguments.ts';
-import { exitCodes, type Output, reportLevelErrors, reportUsage } from './output.ts';
+import {
+  exitCodes,
+  type JsonOption,
+  type Output,
+  reportLevelErrors,
+  reportUsage,
+  type UsageError,
+} from './output.ts';
 import { readYamlFile } from './yaml-source.ts';
 
-const options = { json: false, only: true, objective: true, trace: false };
+export interface ScenarioOptions extends JsonOption {
+  readonly only?: string;
+  readonly objective?: string;
+  readonly trace?: boolean;
+}
 
 /** `scenario`: runs behaviour cases from YAML files or folders of them. Exit 0 all hold, 1 one does not, 2 a file is wrong. */
-export function scenario(words: readonly string[], output: Output): number {
-  const parsed = parseArguments(words, options);
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const files = filesOf(parsed.value);
+export function scenario(paths: readonly string[], options: ScenarioOptions, output: Output): number {
+  const files = filesOf(paths);
   if (!files.ok) return reportUsage(output, files.error);
   const cases: ScenarioCase[] = [];
   const wrong: LevelError[] = [];
@@ -30,7 +38,7 @@ export function scenario(words: readonly string[], output: Output): number {
     else wrong.push(...read.error);
   }
   if (wrong.length > 0) return reportLevelErrors(output, wrong);
-  const { only, objective } = parsed.value.options;
+  const { only, objective } = options;
   const about = cases.filter(
     ({ certification }) => objective === undefined || certification?.includes(objective),
   );
@@ -50,14 +58,14 @@ export function scenario(words: readonly string[], output: Output): number {
   }
   return report(
     chosen.map((scenario) => runCase(scenario)),
-    parsed.value,
+    options,
     output,
   );
 }
 
-function filesOf({ positional }: Arguments): Result<readonly string[], UsageError> {
+function filesOf(paths: readonly string[]): Result<readonly string[], UsageError> {
   const files: string[] = [];
-  for (const path of positional) {
+  for (const path of paths) {
     if (!existsSync(path)) {
       return err({
         message: `There is no file ${JSON.stringify(path)}.`,
@@ -86,11 +94,14 @@ export function readCases(path: string): Result<readonly ScenarioCase[], readonl
   return parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
 }
 
-function report(results: readonly CaseResult[], { options: given }: Arguments, output: Output): number {
+function report(
+  results: readonly CaseResult[],
+  { json, trace = false }: ScenarioOptions,
+  output: Output,
+): number {
   const isFine = results.every(({ failure }) => failure === null);
-  if (given['json'] !== undefined)
-    output.line(JSON.stringify(results.map((result) => jsonOf(result, given['trace'] !== undefined))));
-  else for (const result of results) printResult(result, given['trace'] !== undefined, output);
+  if (json) output.line(JSON.stringify(results.map((result) => jsonOf(result, trace))));
+  else for (const result of results) printResult(result, trace, output);
   return isFine ? exitCodes.ok : exitCodes.notWon;
 }
 

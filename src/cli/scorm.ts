@@ -1,25 +1,24 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
+import { Command } from 'commander';
 import { zipSync } from 'fflate';
 import { err, ok, type Result } from '#kernel';
 import type { LmsPackage, ScormVersion } from '#lms';
-import { parseArguments, type UsageError } from './arguments.ts';
 import { BUILT_GAME } from './game-server.ts';
 import { readStock } from './items/read-stock.ts';
 import { builtInLevels, loadLevel } from './load-level.ts';
-import { exitCodes, type Output, reportUsage } from './output.ts';
+import { exitCodes, type Output, reportUsage, type UsageError } from './output.ts';
 import { manifestOf } from './scorm-manifest.ts';
 
-const usage = `Makes a package that a learning management system takes.
-
-  cluster-room scorm LEVEL | course | EXAM [--version 1.2 | 2004] [--language en | de] [--out FILE.zip]
-      SCORM 1.2 unless 2004 is named. The language is that of the title in the system; the game speaks that
-      of each trainee's browser.`;
+export interface ScormOptions {
+  readonly version: ScormVersion;
+  readonly language: string;
+  readonly out?: string;
+}
 
 const PAGE = 'index.html';
 /** For editors, readers and visits without a network. */
 const NOT_PLAYED = /\.(?:woff|schema\.json|md)$|^offline-worker\.js$/;
-const VERSIONS: Readonly<Record<string, ScormVersion>> = { '1.2': '1.2', '2004': '2004' };
 
 interface Content {
   readonly levels: readonly string[];
@@ -29,42 +28,35 @@ interface Content {
 }
 
 /** `scorm`: writes a level, the course or an exam as a package. */
-export function makeScormPackage(words: readonly string[], output: Output): number {
-  const parsed = parseArguments(words, { version: true, language: true, out: true, help: false });
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const { options, positional } = parsed.value;
-  const [name, extra] = positional;
-  if (options['help'] !== undefined || name === 'help') {
-    output.line(usage);
-    return exitCodes.ok;
-  }
-  if (name === undefined || extra !== undefined)
-    return reportUsage(output, {
-      message: name === undefined ? 'What is to be packed?' : `"${extra}" is too much.`,
-      remedy: 'Write scorm LEVEL, scorm course or scorm EXAM.',
-    });
+export function writeScormPackage(name: string, options: ScormOptions, output: Output): number {
   const content = contentCalled(name);
   if (!content.ok) return reportUsage(output, content.error);
-  const version = VERSIONS[options['version'] ?? '1.2'];
-  if (version === undefined)
-    return reportUsage(output, {
-      message: `There is no package for SCORM ${options['version']}.`,
-      remedy: 'Write --version 1.2 or --version 2004.',
-    });
+  const { version, language } = options;
   const { titles, ...what } = content.value;
-  const title = titles[options['language'] ?? 'en'];
+  const title = Object.hasOwn(titles, language) ? titles[language] : undefined;
   if (title === undefined)
     return reportUsage(output, {
-      message: `There is no title in the language ${options['language']}.`,
+      message: `There is no title in the language ${language}.`,
       remedy: `Known here: ${Object.keys(titles).join(', ')}.`,
     });
   if (!existsSync(join(BUILT_GAME, PAGE)))
     return reportUsage(output, { message: 'The game is not built yet.', remedy: 'Run npm run build first.' });
-  const out = resolve(options['out'] ?? `${name}-scorm-${version}.zip`);
+  const out = resolve(options.out ?? `${name}-scorm-${version}.zip`);
   const bytes = packageOf({ ...what, version }, { id: name, title });
   writeFileSync(out, bytes);
   output.line(`${out}: SCORM ${version}, ${(bytes.length / 1_000_000).toFixed(1)} MB`);
   return exitCodes.ok;
+}
+
+/** The same, from unparsed arguments. */
+export function makeScormPackage(args: readonly string[], output: Output): number {
+  const command = new Command()
+    .argument('<content>')
+    .option('--version <version>', '', '1.2')
+    .option('--language <code>', '', 'en')
+    .option('--out <file>')
+    .parse(args, { from: 'user' });
+  return writeScormPackage(command.args[0] ?? '', command.opts<ScormOptions>(), output);
 }
 
 function contentCalled(name: string): Result<Content, UsageError> {

@@ -65,7 +65,7 @@ describe('the package, installed in an empty folder', () => {
     expect((await start('sim', 'play', 'no-level')).code).toBe(2);
     expect(await start('--port', 'x')).toMatchObject({
       code: 2,
-      text: expect.stringContaining('"x" is no port.'),
+      text: expect.stringContaining("'x' is invalid. Use a whole number from 1 to 65535."),
     });
   });
 

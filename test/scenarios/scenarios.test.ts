@@ -190,24 +190,29 @@ describe('a load-balanced cluster', () => {
 });
 
 describe('scenario at the command line', () => {
-  const said = (...words: readonly string[]) => {
+  const said = async (...words: readonly string[]) => {
     const lines: string[] = [];
     const add = (text: string) => void lines.push(text);
-    const code = runCli(['scenario', ...words], { line: add, error: add });
+    const code = await runCli(['scenario', ...words], { line: add, error: add });
     return { code, text: lines.join('\n') };
   };
 
-  it('runs one case of a folder and gives it as data', () => {
-    const { code, text } = said('test/scenarios', '--only', 'G-9-an-empty-group-reads-offline', '--json');
+  it('runs one case of a folder and gives it as data', async () => {
+    const { code, text } = await said(
+      'test/scenarios',
+      '--only',
+      'G-9-an-empty-group-reads-offline',
+      '--json',
+    );
     expect(code).toBe(0);
     expect(JSON.parse(text)).toEqual([
       { id: 'G-9-an-empty-group-reads-offline', cites: ['G-2', 'G-9'], failure: null, ok: true },
     ]);
   });
 
-  it('ends with 2 for files and cases that are not there', () => {
-    expect(said('nowhere.yaml')).toMatchObject({ code: 2 });
-    expect(said('test/scenarios', '--only', 'N-0')).toMatchObject({ code: 2 });
-    expect(said()).toMatchObject({ code: 2 });
+  it('ends with 2 for files and cases that are not there', async () => {
+    expect(await said('nowhere.yaml')).toMatchObject({ code: 2 });
+    expect(await said('test/scenarios', '--only', 'N-0')).toMatchObject({ code: 2 });
+    expect(await said()).toMatchObject({ code: 2 });
   });
 });

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { err, ok, type Result } from '#kernel';
-import { parseArguments } from '../arguments.ts';
-import { exitCodes, type Output, reportLevelErrors, reportUsage } from '../output.ts';
+import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsage } from '../output.ts';
 import { FAMILIES, provableTitles as titles } from './fact-titles.ts';
 import { findProofs, type Proofs } from './find-proofs.ts';
 import reasons from './reasons.json' with { type: 'json' };
@@ -16,16 +15,11 @@ export interface IdCoverage {
 const TEST_FOLDER = 'test';
 
 /** `coverage`: which behaviour case or test proves each id of the domain. Exit 0 none is missing, 1 some are, 2 bad input. */
-export function coverage(words: readonly string[], output: Output): number {
-  const parsed = parseArguments(words, { json: false });
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const [extra] = parsed.value.positional;
-  if (extra !== undefined)
-    return reportUsage(output, { message: `"${extra}" is too much.`, remedy: 'Write coverage [--json].' });
+export function coverage({ json }: JsonOption, output: Output): number {
   const proofs = proofsHere(output);
   if (!proofs.ok) return proofs.error;
   const list = coverageOf(titles, reasons, proofs.value);
-  if (parsed.value.options.json !== undefined) output.line(JSON.stringify(list, null, 2));
+  if (json) output.line(JSON.stringify(list, null, 2));
   else for (const line of tableOf(list, titles)) output.line(line);
   return list.some(isMissing) ? exitCodes.notWon : exitCodes.ok;
 }

@@ -1,4 +1,3 @@
-import { parseArguments } from '../arguments.ts';
 import { exitCodes, type Output, reportUsage } from '../output.ts';
 import { proofsHere } from './coverage.ts';
 import { FAMILIES, factTitles } from './fact-titles.ts';
@@ -8,9 +7,7 @@ const why: Readonly<Record<string, string>> = reasons;
 
 /** `fact`: what an id such as P-16 means and which tests prove it; of a letter all titles; of nothing the letters. */
 export function fact(words: readonly string[], output: Output): number {
-  const parsed = parseArguments(words, {});
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const wanted = parsed.value.positional.map(spelling);
+  const wanted = words.map(spelling);
   const unknown = wanted.find((id) => !Object.hasOwn(FAMILIES, id) && !Object.hasOwn(factTitles, id));
   if (unknown !== undefined)
     return reportUsage(output, {

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { ok } from '#kernel';
 import type { LevelError } from '#levels';
-import { parseArguments } from '../arguments.ts';
 import { builtInLevels, levelsRoot } from '../load-level.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsage } from '../output.ts';
 import { objectiveTable } from './objective-table.ts';
@@ -11,18 +10,19 @@ import { examRooms, readExams } from './read-exams.ts';
 import { builtInItems, readItems, readObjectives, type WrittenItem } from './read-items.ts';
 import { practiceItem } from './read-stock.ts';
 
+export interface ItemsOptions {
+  readonly only?: string;
+  readonly data?: string;
+}
+
 /** `items`: proves the keys of all questions, and that the exams can be held; or the keys in the files that are named. Exit 0 proved, 1 a key is wrong, 2 a file is. */
-export function items(words: readonly string[], output: Output): number {
-  const parsed = parseArguments(words, { only: true, data: true });
-  if (!parsed.ok) return reportUsage(output, parsed.error);
-  const { positional, options } = parsed.value;
-  const { only, data } = options;
+export function items(files: readonly string[], { only, data }: ItemsOptions, output: Output): number {
   const objectives = objectivesWith(data);
   if (!objectives.ok) return reportLevelErrors(output, objectives.error);
   const written: WrittenItem[] = [];
   const wrong: LevelError[] = [];
-  for (const file of positional.length > 0
-    ? positional
+  for (const file of files.length > 0
+    ? files
     : [...builtInItems(), ...(data === undefined ? [] : ownItems(data))]) {
     const read = readItems(file, objectives.value);
     if (read.ok) written.push(...read.value.filter(({ item }) => only === undefined || item.id === only));
@@ -39,7 +39,7 @@ export function items(words: readonly string[], output: Output): number {
       message: `There is no question ${only}.`,
       remedy: 'Write its id after --only.',
     });
-  const isAll = positional.length === 0 && only === undefined;
+  const isAll = files.length === 0 && only === undefined;
   if (isAll && wrong.length === 0) {
     const exams = readExams({
       objectives: objectives.value,

@@ -96,17 +96,17 @@ describe('play', { timeout: 180_000 }, () => {
   });
 
   it.each([
-    [['play'], 'Which level?'],
+    [['play'], 'Specify either a level or a save.'],
     [['play', 'nowhere'], 'There is no level "nowhere".'],
-    [['play', '01-first-cluster', '--seed', 'x'], 'is no seed'],
-    [['play', '01-first-cluster', '--until', 'soon'], 'is no span of time'],
-    [['play', '01-first-cluster', '--fast'], 'There is no option --fast.'],
-    [['play', '01-first-cluster', '--seed'], '--seed needs a value.'],
-    [['play', '01-first-cluster', '--solution', '--commands', 'x'], 'exclude each other'],
+    [['play', '01-first-cluster', '--seed', 'x'], 'Use a whole number from 0 to 4294967295.'],
+    [['play', '01-first-cluster', '--until', 'soon'], 'Use a duration such as 90s'],
+    [['play', '01-first-cluster', '--fast'], "unknown option '--fast'"],
+    [['play', '01-first-cluster', '--seed'], "'--seed <number>' argument missing"],
+    [['play', '01-first-cluster', '--solution', '--commands', 'x'], 'cannot be used with'],
     [['play', '01-first-cluster', '--commands', 'no-such-file.yaml'], 'There is no file'],
-    [['play', '01-first-cluster', 'another'], 'is too much'],
-    [['dance'], 'There is no command "dance".'],
-    [[], 'play LEVEL'],
+    [['play', '01-first-cluster', 'another'], "unexpected argument 'another'"],
+    [['dance'], "unknown command 'dance'"],
+    [[], 'play [options] [level]'],
   ])('refuses %j with 2', async (words, message) => {
     const { code, out, errors } = await sim(...words);
     expect([code, out]).toEqual([2, '']);

@@ -5,10 +5,10 @@ import reasons from '../../../src/cli/coverage/reasons.json' with { type: 'json'
 import { citationsIn } from '../../../src/cli/coverage/test-citations.ts';
 import { runCli } from '../../../src/cli/run.ts';
 
-function sim(...words: readonly string[]) {
+async function sim(...words: readonly string[]) {
   const out: string[] = [];
   const errors: string[] = [];
-  const code = runCli(['coverage', ...words], {
+  const code = await runCli(['coverage', ...words], {
     line: (text) => out.push(text),
     error: (text) => errors.push(text),
   });
@@ -42,8 +42,12 @@ describe('what a file of tests cites', () => {
   });
 });
 
-describe('coverage', () => {
-  const list = JSON.parse(sim('--json').out) as { id: string; proofs: string[]; reason: string | null }[];
+describe('coverage', async () => {
+  const list = JSON.parse((await sim('--json')).out) as {
+    id: string;
+    proofs: string[];
+    reason: string | null;
+  }[];
   const of = (id: string) => list.find((row) => row.id === id);
 
   it('lists each id once, in the order of the reference', () => {
@@ -80,9 +84,9 @@ describe('coverage', () => {
     expect(of('Q-26')).toMatchObject({ proofs: [], reason: expect.stringContaining('Windows 2000') });
   });
 
-  it('ends with 0 only when each id has a proof or a reason, and names the others', () => {
+  it('ends with 0 only when each id has a proof or a reason, and names the others', async () => {
     const missing = list.filter(({ proofs, reason }) => proofs.length === 0 && reason === null);
-    const { code, out, errors } = sim();
+    const { code, out, errors } = await sim();
     expect([code, errors]).toEqual([missing.length === 0 ? 0 : 1, '']);
     for (const { id } of missing) expect(out.split('\n').at(-1)?.split(' ')).toContain(id);
     expect(out).toMatch(/^all +496 +\d+ +\d+ +\d+$/m);
@@ -97,8 +101,8 @@ describe('coverage', () => {
     ]);
   });
 
-  it('refuses words that it does not know with 2', () => {
-    expect(sim('N-1')).toMatchObject({ code: 2, out: '' });
-    expect(sim('--all')).toMatchObject({ code: 2, out: '' });
+  it('refuses words that it does not know with 2', async () => {
+    expect(await sim('N-1')).toMatchObject({ code: 2, out: '' });
+    expect(await sim('--all')).toMatchObject({ code: 2, out: '' });
   });
 });

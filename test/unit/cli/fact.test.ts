@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { FAMILIES, factTitles } from '../../../src/cli/coverage/fact-titles.ts';
 import { runCli } from '../../../src/cli/run.ts';
 
-function fact(...words: readonly string[]) {
+async function fact(...words: readonly string[]) {
   const out: string[] = [];
   const errors: string[] = [];
-  const code = runCli(['fact', ...words], {
+  const code = await runCli(['fact', ...words], {
     line: (text) => out.push(text),
     error: (text) => errors.push(text),
   });
@@ -45,27 +45,30 @@ describe('titles of facts', () => {
 });
 
 describe('fact', () => {
-  it('gives the title of an id and the tests that prove it', () => {
-    const { code, out } = fact('P-16', 'u-24');
+  it('gives the title of an id and the tests that prove it', async () => {
+    const { code, out } = await fact('P-16', 'u-24');
     expect(code).toBe(0);
     expect(out[0]).toBe('P-16  Node failure without preferences: chance decides');
     expect(out[1]).toMatch(/^ {8}test\/.+: .+/);
     expect(out).toContain('U-24  New Resource wizard');
   });
 
-  it('says why an id has no proof', () => {
-    expect(fact('Q-26').out[1]).toContain('no proof: behaviour of Windows 2000');
-    expect(fact('M-4').out).toEqual([expect.stringMatching(/^M-4 /), '        no proof: no test cites it']);
+  it('says why an id has no proof', async () => {
+    expect((await fact('Q-26')).out[1]).toContain('no proof: behaviour of Windows 2000');
+    expect((await fact('M-4')).out).toEqual([
+      expect.stringMatching(/^M-4 /),
+      '        no proof: no test cites it',
+    ]);
   });
 
-  it('lists the ids of a letter, and the letters', () => {
-    expect(fact('M').out.map((line) => line.slice(0, 3))).toEqual(['M-1', 'M-2', 'M-3', 'M-4']);
-    expect(fact().out).toContain('P  policy');
+  it('lists the ids of a letter, and the letters', async () => {
+    expect((await fact('M')).out.map((line) => line.slice(0, 3))).toEqual(['M-1', 'M-2', 'M-3', 'M-4']);
+    expect((await fact()).out).toContain('P  policy');
   });
 
-  it('refuses what is no id with 2', () => {
-    expect(fact('P-99')).toMatchObject({ code: 2, out: [], errors: expect.stringContaining('P-99') });
-    expect(fact('constructor')).toMatchObject({ code: 2, out: [] });
-    expect(fact('--json')).toMatchObject({ code: 2, out: [] });
+  it('refuses what is no id with 2', async () => {
+    expect(await fact('P-99')).toMatchObject({ code: 2, out: [], errors: expect.stringContaining('P-99') });
+    expect(await fact('constructor')).toMatchObject({ code: 2, out: [] });
+    expect(await fact('--json')).toMatchObject({ code: 2, out: [] });
   });
 });

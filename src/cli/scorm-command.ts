@@ -1,0 +1,32 @@
+import { Command, Option } from 'commander';
+import { type Invocation, programVersion } from './run-command.ts';
+import type { ScormOptions } from './scorm.ts';
+
+/** `version` is true when the option has no value. */
+type ParsedOptions = Omit<ScormOptions, 'version'> & { readonly version: ScormOptions['version'] | true };
+
+export function scormCommand(invocation: Invocation): Command {
+  return new Command('scorm')
+    .summary('create a SCORM package')
+    .description('Creates a SCORM package for a learning management system (LMS).')
+    .usage('[options] <content>')
+    .argument('[content]', 'a level id, an exam id, or "course"')
+    .addOption(
+      new Option('--version [version]', 'SCORM version; on its own, show the program version')
+        .choices(['1.2', '2004'])
+        .default('1.2'),
+    )
+    .option(
+      '--language <code>',
+      "language of the title in the LMS, en or de; the game uses each trainee's browser language",
+      'en',
+    )
+    .option('--out <file>', 'ZIP file to write (default: <content>-scorm-<version>.zip)')
+    .action(async (content: string | undefined, { version, ...options }: ParsedOptions, command: Command) => {
+      if (content === undefined && version === true) return invocation.output.line(programVersion);
+      if (content === undefined) command.error("error: missing required argument 'content'");
+      if (version === true) command.error("error: option '--version' requires 1.2 or 2004");
+      const { writeScormPackage } = await import('./scorm.ts');
+      invocation.exitCode = writeScormPackage(content, { ...options, version }, invocation.output);
+    });
+}

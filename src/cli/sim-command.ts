@@ -1,0 +1,127 @@
+import { Command, Option } from 'commander';
+import type { EvidenceOptions } from './evidence.ts';
+import type { ItemsOptions } from './items/items.ts';
+import { integerBetween, parseDurationMs } from './option-parsers.ts';
+import type { JsonOption } from './output.ts';
+import type { PlayOptions } from './play.ts';
+import type { Invocation } from './run-command.ts';
+import type { ScenarioOptions } from './scenario.ts';
+
+const json = () => new Option('--json', 'print the result as JSON');
+const data = () => new Option('--data <folder>', 'data folder with custom exams, questions and levels');
+
+/** Each action imports its own code, so that help and usage errors do not load the engine. */
+export function simCommand(invocation: Invocation): Command {
+  const sim: Command = new Command('sim')
+    .summary('run the simulator without a browser')
+    .description('Runs the Cluster Room simulator without a browser.')
+    .action(() => sim.help({ error: true }));
+  addRunCommands(sim, invocation);
+  addValidationCommands(sim, invocation);
+  addReferenceCommands(sim, invocation);
+  return sim;
+}
+
+function addRunCommands(sim: Command, invocation: Invocation): void {
+  sim
+    .command('play')
+    .description('Run a level, or resume a save, and print the report.')
+    .argument('[level]', 'level id or folder; required unless you use --from')
+    .addOption(new Option('--solution', "play the level's solution").conflicts('commands'))
+    .option('--commands <file>', 'play the commands in a YAML file')
+    .addOption(new Option('--from <save>', 'resume a save from any release').conflicts(['seed', 'solution']))
+    .option('--seed <number>', 'random seed', integerBetween(0, 0xffffffff), 1)
+    .option('--until <duration>', 'stop at this simulated time, such as 90m', parseDurationMs)
+    .addOption(json())
+    .addHelpText('after', '\nExit codes: 0 won, 1 not won, 2 invalid input.')
+    .action(async (level: string | undefined, options: PlayOptions) => {
+      const { play } = await import('./play.ts');
+      invocation.exitCode = await play(level, options, invocation.output);
+    });
+  sim
+    .command('replay')
+    .description('Replay a save and verify its hashes, or migrate it if the rules have changed.')
+    .argument('<file>', 'save from any release')
+    .addOption(json())
+    .addHelpText('after', '\nExit codes: 0 the save opens, 2 the save is invalid.')
+    .action(async (file: string, options: JsonOption) => {
+      const { replay } = await import('./replay.ts');
+      invocation.exitCode = await replay(file, options, invocation.output);
+    });
+  sim
+    .command('scenario')
+    .description('Run test scenarios.')
+    .argument('<paths...>', 'YAML files, or folders that contain them')
+    .option('--only <id>', 'run only this scenario')
+    .option('--objective <id>', 'run only the scenarios for this exam objective')
+    .option('--trace', 'print every event')
+    .addOption(json())
+    .addHelpText('after', '\nExit codes: 0 all pass, 1 a scenario fails, 2 a file is invalid.')
+    .action(async (paths: string[], options: ScenarioOptions) => {
+      const { scenario } = await import('./scenario.ts');
+      invocation.exitCode = scenario(paths, options, invocation.output);
+    });
+}
+
+function addValidationCommands(sim: Command, invocation: Invocation): void {
+  sim
+    .command('levels')
+    .description('Validate levels against the simulator.')
+    .argument('[levels...]', 'level ids or folders (default: all built-in levels)')
+    .option('--seeds <count>', 'number of seeds on which the solution must win', integerBetween(1, 9999))
+    .addHelpText('after', '\nExit codes: 0 all pass, 1 a level fails, 2 a file is invalid.')
+    .action(async (levels: string[], { seeds }: { seeds?: number }) => {
+      const { proveLevels } = await import('./prove-levels.ts');
+      invocation.exitCode = proveLevels(levels, seeds, invocation.output);
+    });
+  sim
+    .command('items')
+    .description('Validate answer keys and exams, and count levels and questions by objective.')
+    .argument('[files...]', 'question files (default: all)')
+    .option('--only <id>', 'validate only this question')
+    .addOption(data())
+    .addHelpText('after', '\nExit codes: 0 all pass, 1 an answer key is wrong, 2 a file is invalid.')
+    .action(async (files: string[], options: ItemsOptions) => {
+      const { items } = await import('./items/items.ts');
+      invocation.exitCode = items(files, options, invocation.output);
+    });
+  sim
+    .command('evidence')
+    .description('Verify an exam result and its signature.')
+    .argument('<file>', 'evidence file')
+    .option('--key <key>', 'public key of the expected signer, or the URL of its class server')
+    .addOption(data())
+    .addHelpText('after', '\nExit codes: 0 the evidence agrees, 1 it differs, 2 the file is damaged.')
+    .action(async (file: string, options: EvidenceOptions) => {
+      const { evidence } = await import('./evidence.ts');
+      invocation.exitCode = await evidence(file, options, invocation.output);
+    });
+}
+
+function addReferenceCommands(sim: Command, invocation: Invocation): void {
+  sim
+    .command('commands')
+    .description('List all simulator commands, their fields, and where to find them in the game.')
+    .addOption(json())
+    .action(async (options: JsonOption) => {
+      const { listCommands } = await import('./list-commands.ts');
+      invocation.exitCode = listCommands(options, invocation.output);
+    });
+  sim
+    .command('coverage')
+    .description('List the scenarios and tests that cover each fact.')
+    .addOption(json())
+    .addHelpText('after', '\nExit codes: 0 every fact has a test or an exemption, 1 some have neither.')
+    .action(async (options: JsonOption) => {
+      const { coverage } = await import('./coverage/coverage.ts');
+      invocation.exitCode = coverage(options, invocation.output);
+    });
+  sim
+    .command('fact')
+    .description('Explain a fact and list its tests.')
+    .argument('[ids...]', 'ids such as P-16, or a letter for all its facts (default: list the letters)')
+    .action(async (ids: string[]) => {
+      const { fact } = await import('./coverage/fact.ts');
+      invocation.exitCode = fact(ids, invocation.output);
+    });
+}

@@ -1,0 +1,87 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { runProgram } from '../../../src/cli/run.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'program-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function run(line: string, ...more: readonly string[]) {
+  const out: string[] = [];
+  const errors: string[] = [];
+  const code = await runProgram([...line.split(' ').filter(Boolean), ...more], {
+    line: (text) => out.push(text),
+    error: (text) => errors.push(text),
+  });
+  return { code, out: out.join('\n'), errors: errors.join('\n') };
+}
+
+const data = join(folder, 'data');
+/** Keeps a server that starts by mistake off the network and out of the home folder. */
+const isolated = ['--host', '127.0.0.1', '--no-open', '--data', data];
+const simCommands = [
+  'play',
+  'replay',
+  'scenario',
+  'levels',
+  'items',
+  'evidence',
+  'commands',
+  'coverage',
+  'fact',
+];
+
+describe.each(['', 'class', 'scorm', 'sim', ...simCommands.map((name) => `sim ${name}`)])(
+  'cluster-room %s',
+  (name) => {
+    const more = name === 'class' ? isolated : [];
+
+    it('shows its own help', async () => {
+      const usage = `${`Usage: cluster-room ${name}`.trim()} [options]`;
+      for (const line of [`${name} help`, `help ${name}`, `${name} --help`, `${name} -h`])
+        expect(await run(line, ...more)).toEqual({
+          code: 0,
+          out: expect.stringContaining(usage),
+          errors: '',
+        });
+    });
+
+    it('shows the program version', async () => {
+      const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+      expect(await run(`${name} --version`, ...more)).toEqual({ code: 0, out: version, errors: '' });
+    });
+  },
+);
+
+describe('argument parsing', () => {
+  it('lists every command in the main help', async () => {
+    expect((await run('--help')).out).toMatch(/^ {2}class .*^ {2}scorm .*^ {2}sim /ms);
+  });
+
+  it.each([
+    ['class stop', 2],
+    ['class --port 8099 help', 0],
+    ['class --postgres', 2],
+    ['--port 8099 class', 2],
+  ])('does not start a server for "%s"', async (line, code) => {
+    expect(await run(line, ...isolated)).toMatchObject({ code });
+    expect(existsSync(data)).toBe(false);
+  });
+
+  it.each([
+    ['clas', "unknown command 'clas'"],
+    ['--port=0', 'from 1 to 65535'],
+    ['sim commands --json --json', "'--json' is given twice"],
+    ['sim commands --json=yes', 'unknown option'],
+    ['sim items --only --data', "'--only <id>' argument missing"],
+    ['sim play --from save.json --seed 1', 'cannot be used with'],
+    ['sim play 01-first-cluster --from save.json', 'either a level or a save'],
+    ['scorm', "missing required argument 'content'"],
+    ['scorm course --version', 'requires 1.2 or 2004'],
+    ['scorm course --version 3', '1.2, 2004'],
+    ['scorm --version 2004 01-first-cluster --language=constructor', 'no title in the language'],
+  ])('rejects "%s" with exit code 2', async (line, message) => {
+    expect(await run(line)).toEqual({ code: 2, out: '', errors: expect.stringContaining(message) });
+  });
+});
