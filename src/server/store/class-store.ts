@@ -1,6 +1,7 @@
 import type { ClassRecord, Kept, LogEntry, LogMessage, Order, OrderBody, Seat } from '#classroom';
-import { examSeatTables, examTables } from './exam-tables.ts';
+import { migrate } from './migrate.ts';
 import { type Database, insertsOf, type Row, type Statement, type Value } from './sql.ts';
+import { CLASS_TABLES, SEAT_TABLES } from './tables.ts';
 
 /** What a desk last said of itself. */
 export type DeskState = Omit<LogMessage, 't' | 'from' | 'entries'> & {
@@ -18,33 +19,6 @@ export interface Piece extends DeskState {
   /** It begins a new attempt. */
   readonly isAnew?: boolean;
 }
-
-const TABLES = [
-  `create table if not exists levels (hash text primary key, body text not null)`,
-  `create table if not exists classes (id text primary key, pin text not null unique, created bigint not null,
-    settings text not null, orders integer not null)`,
-  // The name in small letters: nobody can tell Anna from anna in a class.
-  `create table if not exists seats (id text primary key, class text not null, name text not null, called text not null,
-    token text not null unique, seed bigint not null, joined bigint not null, asks text unique, unique (class, called))`,
-  `create table if not exists facts (name text primary key, value text not null)`,
-  `create table if not exists orders (class text not null, n integer not null, id text not null, given bigint not null,
-    body text not null, primary key (class, n), unique (class, id))`,
-  `create table if not exists pieces (seat text not null, attempt integer not null, first integer not null,
-    last integer not null, class text not null, entries text not null, primary key (seat, attempt, first))`,
-  `create table if not exists states (seat text primary key, class text not null, body text not null)`,
-  // What a desk last said before it began the attempt `next`.
-  `create table if not exists past_states (seat text not null, next integer not null, class text not null,
-    body text not null, primary key (seat, next))`,
-  `create index if not exists seats_of_class on seats (class)`,
-  `create index if not exists states_of_class on states (class)`,
-  ...examTables,
-];
-
-/** Tables with rows of a seat. */
-const OF_A_SEAT = ['pieces', 'states', 'past_states', ...examSeatTables];
-
-/** Tables that hold something of a class. */
-const OF_A_CLASS = [...OF_A_SEAT, 'orders', 'exam_withdrawn', 'exams', 'seats', 'classes'];
 
 /** A class and all of its data are deleted after this time; the centre says how long it keeps an exam. */
 const KEPT_MS = 30 * 24 * 3_600_000;
@@ -78,7 +52,7 @@ export class ClassStore {
   }
 
   static async open(database: Database): Promise<ClassStore> {
-    for (const table of TABLES) await database.all(table);
+    await migrate(database);
     return new ClassStore(database);
   }
 
@@ -102,7 +76,7 @@ export class ClassStore {
   /** False when there is a class with this id or PIN. */
   async addClass({ id, pin, created, settings }: ClassRecord): Promise<boolean> {
     const rows = await this.database.all(
-      'insert into classes values ($1, $2, $3, $4, 0) on conflict do nothing returning id',
+      'insert into classes (id, pin, created, settings, orders) values ($1, $2, $3, $4, 0) on conflict do nothing returning id',
       ...[id, pin, created, JSON.stringify(settings)],
     );
     return rows.length === 1;
@@ -119,7 +93,7 @@ export class ClassStore {
 
   async removeClass(id: string): Promise<void> {
     await this.database.together(
-      OF_A_CLASS.map((table) => ({
+      [...CLASS_TABLES, 'classes'].map((table) => ({
         text: `delete from ${table} where ${table === 'classes' ? 'id' : 'class'} = $1`,
         values: [id],
       })),
@@ -200,7 +174,7 @@ export class ClassStore {
 
   async removeSeat(id: string): Promise<void> {
     await this.database.together(
-      [...OF_A_SEAT, 'seats'].map((table) => ({
+      [...SEAT_TABLES, 'seats'].map((table) => ({
         text: `delete from ${table} where ${table === 'seats' ? 'id' : 'seat'} = $1`,
         values: [id],
       })),

@@ -1,65 +1,91 @@
+import { Kysely, PostgresDialect } from 'kysely';
 import pg from 'pg';
+import { CHANNEL, listen } from './postgres-listener.ts';
 import type { Database, Row, Statement, Value } from './sql.ts';
+import { DatabaseUnavailableError } from './storage-error.ts';
 
-const CHANNEL = 'cluster_room';
-/** Wait before listening anew when the connection was cut, in ms. */
-const LISTEN_AGAIN_MS = 500;
+const TIMEOUTS = {
+  connectionTimeoutMillis: 10_000,
+  query_timeout: 60_000,
+  keepAliveInitialDelayMillis: 10_000,
+};
+/** SQLSTATE classes: connection, authorization, unknown database, insufficient resources and shutdown. */
+const UNAVAILABLE = /^(?:08|28|3D|53|57P)/;
 
-// Counts and instants are whole numbers far below the limit of exactness.
+// Counts and timestamps are far below Number.MAX_SAFE_INTEGER.
 pg.types.setTypeParser(pg.types.builtins.INT8, Number);
 
-/** A database that several processes share: for centres with more desks than one laptop serves. */
+/** Opens a database that several servers can share. */
 export async function openPostgres(address: string): Promise<Database> {
-  const pool = new pg.Pool({ connectionString: address, max: 8 });
-  // A connection that breaks while nobody uses it is replaced by the next question.
-  pool.on('error', () => {});
+  const config = { connectionString: address, keepAlive: true, ...TIMEOUTS };
   const listeners = new Set<(news: string) => void>();
-  let listening: pg.Client | null = null;
-  let isClosed = false;
-  const listen = async () => {
-    const client = new pg.Client({ connectionString: address });
-    const again = () => {
-      if (isClosed || listening !== client) return;
-      listening = null;
-      setTimeout(() => void listen().catch(() => {}), LISTEN_AGAIN_MS);
-    };
-    listening = client;
-    client.on('notification', ({ payload = '' }) => {
-      for (const listener of listeners) listener(payload);
-    });
-    client.on('error', again);
-    client.on('end', again);
-    await client.connect();
-    await client.query(`listen ${CHANNEL}`);
-  };
-  await listen();
-  const run = async (on: pg.Pool | pg.PoolClient, text: string, values: readonly Value[]) =>
-    (await on.query({ text, values: [...values] })).rows as Row[];
+  const stopListening = await listen(config, (message) => {
+    for (const listener of listeners) listener(message);
+  }).catch(rethrow);
+  const pool = new pg.Pool({ ...config, max: 8 });
+  // An unhandled `error` event would end the process. The failed query reports it, and the pool replaces the connection.
+  pool.on('error', () => {});
+  pool.on('connect', (client) => client.on('error', () => {}));
+  const all = async (text: string, ...values: readonly Value[]) =>
+    (await pool.query<Row>(text, [...values]).catch(rethrow)).rows;
+  const [current] = await all('select current_schema() as name');
+  const schema = String(current?.['name'] ?? 'public');
   return {
-    all: (text, ...values) => run(pool, text, values),
-    async together(statements: readonly Statement[]) {
-      const client = await pool.connect();
-      try {
-        await client.query('begin');
-        for (const { text, values } of statements) await run(client, text, values);
-        await client.query('commit');
-      } catch (error) {
-        await client.query('rollback').catch(() => {});
-        throw error;
-      } finally {
-        client.release();
-      }
-    },
+    kysely: new Kysely({ dialect: new PostgresDialect({ pool }) }),
+    schema,
+    all,
+    tables: async () =>
+      (await all('select tablename from pg_tables where schemaname = $1', schema)).map((row) =>
+        String(row['tablename']),
+      ),
+    together: (statements) => transaction(pool, statements).catch(rethrow),
+    snapshot: (tables) => snapshot(pool, tables),
     async tell(news) {
-      await pool.query('select pg_notify($1, $2)', [CHANNEL, news]);
+      await all('select pg_notify($1, $2)', CHANNEL, news);
     },
-    onNews: (listener) => {
+    onNews(listener) {
       listeners.add(listener);
     },
     async close() {
-      isClosed = true;
-      await listening?.end();
+      await stopListening();
       await pool.end();
     },
   };
+}
+
+function rethrow(error: NodeJS.ErrnoException): never {
+  if (error instanceof pg.DatabaseError && !UNAVAILABLE.test(error.code ?? '')) throw error;
+  throw new DatabaseUnavailableError(
+    `PostgreSQL is unavailable: ${error.message || error.code}. Check that it is running and that the --postgres address is correct.`,
+  );
+}
+
+async function transaction(pool: pg.Pool, statements: readonly Statement[]): Promise<void> {
+  const client = await pool.connect();
+  try {
+    await client.query('begin');
+    for (const { text, values } of statements) await client.query(text, [...values]);
+    await client.query('commit');
+    client.release();
+  } catch (error) {
+    // Discarding the connection rolls the transaction back, whatever state it is in.
+    client.release(true);
+    throw error;
+  }
+}
+
+async function* snapshot(pool: pg.Pool, tables: readonly string[]): AsyncGenerator<readonly [string, Row]> {
+  const client = await pool.connect().catch(rethrow);
+  const query = async (text: string) => (await client.query<Row>(text).catch(rethrow)).rows;
+  try {
+    await query('begin isolation level repeatable read read only');
+    for (const table of tables) {
+      await query(`declare all_${table} cursor for select * from ${table}`);
+      const next = () => query(`fetch 100 from all_${table}`);
+      for (let rows = await next(); rows.length > 0; rows = await next())
+        for (const row of rows) yield [table, row];
+    }
+  } finally {
+    client.release(true);
+  }
 }

@@ -1,3 +1,5 @@
+import type { Kysely } from 'kysely';
+
 /** A value in a table. */
 export type Value = string | number | null;
 export type Row = Readonly<Record<string, Value>>;
@@ -10,11 +12,19 @@ export interface Statement {
 
 /** The few things that are asked of a database, so that a laptop and a large centre keep classes by the same statements. */
 export interface Database {
+  /** For migrations and restores. SQLite has a single connection, so do not use this while serving requests. */
+  readonly kysely: Kysely<Record<string, Row>>;
+  /** The PostgreSQL schema that holds the tables. */
+  readonly schema: string | null;
+  tables(): Promise<readonly string[]>;
+  /** Streams the rows of these tables as of one point in time, while other processes keep writing. */
+  snapshot(tables: readonly string[]): AsyncIterable<readonly [table: string, row: Row]>;
   all(text: string, ...values: readonly Value[]): Promise<readonly Row[]>;
   /** All of them or none. */
   together(statements: readonly Statement[]): Promise<void>;
   /** Tells every process that uses this database, this one too. */
   tell(news: string): Promise<void>;
+  /** Also receives `disconnected` and `reconnected`. Notifications sent between the two are lost. */
   onNews(listener: (news: string) => void): void;
   close(): Promise<void>;
 }

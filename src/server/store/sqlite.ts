@@ -1,42 +1,111 @@
-import Sqlite from 'libsql';
-import type { Database, Row, Statement, Value } from './sql.ts';
+import { Kysely, SqliteAdapter, type SqliteDatabase, SqliteDialect, SqliteQueryCompiler } from 'kysely';
+import type { Database, Row, Value } from './sql.ts';
+import { connectSqlite, type SqliteConnection, type SqliteStatement } from './sqlite-driver.ts';
 
-const bound = (values: readonly Value[]): Readonly<Record<string, Value>> =>
-  Object.fromEntries(values.map((value, index) => [String(index + 1), value]));
+type Execute = (text: string, values: readonly unknown[]) => Row[];
 
-/** A database in one file, for one process: nothing to install and nothing to set up. */
+const SNAPSHOT_BATCH = 100;
+
+/** Opens a single-file database. Notifications reach only this process. */
 export function openSqlite(file: string): Database {
-  const database = new Sqlite(file);
-  // What was acknowledged is on the disk, also when the power goes.
-  database.exec('pragma journal_mode = wal; pragma synchronous = full; pragma busy_timeout = 5000');
+  const connection = connectSqlite(file);
+  // Commits survive a power failure, and deleted names and secrets are overwritten.
+  connection.exec(
+    'pragma busy_timeout = 5000; pragma journal_mode = wal; pragma synchronous = full; pragma secure_delete = on',
+  );
+  const execute = executor(connection);
   const listeners = new Set<(news: string) => void>();
-  const prepared = new Map<string, ReturnType<typeof database.prepare>>();
-  const prepare = (text: string) => {
-    const statement = prepared.get(text) ?? database.prepare(text);
-    prepared.set(text, statement);
-    return statement;
-  };
-  const together = database.transaction((statements: readonly Statement[]) => {
-    for (const { text, values } of statements) prepare(text).run(bound(values));
-  });
   return {
-    all: async (text, ...values) => {
-      const statement = prepare(text);
-      if (statement.reader) return statement.all(bound(values)) as Row[];
-      statement.run(bound(values));
-      return [];
+    kysely: new Kysely({ dialect: new MigrationDialect(execute) }),
+    schema: null,
+    tables: async () =>
+      execute("select name from sqlite_master where type = 'table'", []).map((row) => String(row['name'])),
+    all: async (text, ...values) => execute(text, values),
+    async together(statements) {
+      connection.exec('begin immediate');
+      try {
+        for (const { text, values } of statements) execute(text, values);
+        connection.exec('commit');
+      } catch (error) {
+        rollBack(connection);
+        throw error;
+      }
     },
-    together: async (statements) => {
-      together(statements);
+    async *snapshot(tables) {
+      connection.exec('begin');
+      try {
+        for (const table of tables) yield* rowsOf(execute, table);
+      } finally {
+        rollBack(connection);
+      }
     },
-    tell: async (news) => {
+    async tell(news) {
       for (const listener of listeners) listener(news);
     },
-    onNews: (listener) => {
+    onNews(listener) {
       listeners.add(listener);
     },
-    close: async () => {
-      database.close();
+    async close() {
+      // libsql defers the real close until garbage collection, which would leave the data in the WAL.
+      execute('pragma wal_checkpoint(truncate)', []);
+      connection.close();
     },
   };
+}
+
+function executor(connection: SqliteConnection): Execute {
+  const prepared = new Map<string, SqliteStatement>();
+  return (text, values) => {
+    const statement = prepared.get(text) ?? connection.prepare(text);
+    prepared.set(text, statement);
+    const parameters = Object.fromEntries(values.map((value, index) => [String(index + 1), value]));
+    if (statement.reader !== false) return statement.all(parameters) as Row[];
+    statement.run(parameters);
+    return [];
+  };
+}
+
+function rollBack(connection: SqliteConnection): void {
+  try {
+    connection.exec('rollback');
+  } catch {
+    // After errors such as a full disk, SQLite has already rolled back.
+  }
+}
+
+function* rowsOf(execute: Execute, table: string): Generator<readonly [string, Row]> {
+  const query = `select rowid as row_id, * from ${table} where rowid > $1 order by rowid limit ${SNAPSHOT_BATCH}`;
+  for (let after: Value | undefined = 0; after !== undefined; ) {
+    const rows = execute(query, [after]);
+    for (const { row_id: _, ...row } of rows) yield [table, row];
+    after = rows.at(-1)?.['row_id'];
+  }
+}
+
+/** Runs Kysely on our connection, with numbered parameters and with schema changes inside the transaction. */
+class MigrationDialect extends SqliteDialect {
+  constructor(execute: Execute) {
+    const prepare = (text: string) => ({
+      reader: true,
+      all: (values: readonly unknown[]) => execute(text, values),
+    });
+    // Kysely calls only `all` on a statement that reports itself as a reader.
+    super({ database: { prepare, close: () => {} } as unknown as SqliteDatabase });
+  }
+
+  override createAdapter(): SqliteAdapter {
+    return new (class extends SqliteAdapter {
+      override get supportsTransactionalDdl(): boolean {
+        return true;
+      }
+    })();
+  }
+
+  override createQueryCompiler(): SqliteQueryCompiler {
+    return new (class extends SqliteQueryCompiler {
+      protected override getCurrentParameterPlaceholder(): string {
+        return `$${this.numParameters}`;
+      }
+    })();
+  }
 }

@@ -1,0 +1,61 @@
+import { type Migration, Migrator, sql } from 'kysely';
+import { baseline } from './migrations/001-baseline.ts';
+import { verifiedResults } from './migrations/002-verified-results.ts';
+import { accessControl } from './migrations/003-access-control.ts';
+import { ltiGrades } from './migrations/004-lti-grades.ts';
+import type { Database } from './sql.ts';
+import { StorageError } from './storage-error.ts';
+
+/** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
+export type Migrations = Readonly<Record<string, readonly string[]>>;
+
+export const BASELINE = '001-baseline';
+export const MIGRATION_TABLE = 'cluster_room_migrations';
+
+/** Never edit a migration after it has been released. Add a new one. */
+export const MIGRATIONS: Migrations = {
+  [BASELINE]: baseline,
+  '002-verified-results': verifiedResults,
+  '003-access-control': accessControl,
+  '004-lti-grades': ltiGrades,
+};
+
+const toMigration = (statements: readonly string[]): Migration => ({
+  async up(transaction) {
+    for (const statement of statements) await sql.raw(statement).execute(transaction);
+  },
+});
+
+/** The latest applied migration, or null for an empty or unversioned database. Rejects a newer release's database. */
+export async function schemaVersion(database: Database): Promise<string | null> {
+  if (!(await database.tables()).includes(MIGRATION_TABLE)) return null;
+  const names = (await database.all(`select name from ${MIGRATION_TABLE}`)).map((row) => String(row['name']));
+  for (const name of names) requireKnownSchema(name, 'database');
+  return names.sort().at(-1) ?? null;
+}
+
+export function requireKnownSchema(version: string, source: 'database' | 'backup'): void {
+  if (!Object.hasOwn(MIGRATIONS, version))
+    throw new StorageError(
+      `This ${source} was written by a newer release of Cluster Room (schema ${version}). Install that release, or restore an earlier backup.`,
+    );
+}
+
+/** Applies all pending migrations in one transaction. Servers that start simultaneously wait for each other. */
+export async function migrate(database: Database, migrations = MIGRATIONS): Promise<void> {
+  await schemaVersion(database);
+  const entries = Object.entries(migrations).map(([name, statements]) => [name, toMigration(statements)]);
+  const { error } = await new Migrator({
+    db: database.kysely,
+    provider: { getMigrations: async () => Object.fromEntries(entries) },
+    migrationTableName: MIGRATION_TABLE,
+    migrationLockTableName: `${MIGRATION_TABLE}_lock`,
+    ...(database.schema === null ? {} : { migrationTableSchema: database.schema }),
+    // Kysely orders applied migrations by timestamp, so its order check fails if the clock was ever set back.
+    allowUnorderedMigrations: true,
+  }).migrateToLatest();
+  if (error !== undefined)
+    throw new StorageError(
+      `The database could not be upgraded: ${(error as Error).message}. No data was changed. Check disk space and permissions, then try again.`,
+    );
+}

@@ -1,0 +1,44 @@
+import pg from 'pg';
+
+export const CHANNEL = 'cluster_room';
+const RECONNECT_MS = 500;
+
+/** Listens for notifications on a dedicated connection, and reconnects until the returned function is called. */
+export async function listen(
+  config: pg.ClientConfig,
+  notify: (message: string) => void,
+): Promise<() => Promise<void>> {
+  let client: pg.Client;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isClosed = false;
+
+  async function connect(): Promise<void> {
+    client = new pg.Client(config);
+    // A connection error is always followed by `end`.
+    client.on('error', () => {});
+    client.on('notification', ({ payload = '' }) => notify(payload));
+    try {
+      await client.connect();
+      await client.query(`listen ${CHANNEL}`);
+    } catch (error) {
+      void client.end();
+      throw error;
+    }
+    client.once('end', () => {
+      if (!isClosed) notify('disconnected');
+      reconnect();
+    });
+  }
+
+  function reconnect(): void {
+    if (!isClosed)
+      timer = setTimeout(() => connect().then(() => notify('reconnected'), reconnect), RECONNECT_MS);
+  }
+
+  await connect();
+  return async () => {
+    isClosed = true;
+    clearTimeout(timer);
+    await client.end();
+  };
+}
