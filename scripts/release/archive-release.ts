@@ -1,45 +1,49 @@
-import { writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { runThere, withCommit } from './check-out.ts';
 
-/** The module of a release; `src/released/released-rules.ts` has its type. */
-const MODULE = `
-import { openSave } from '#session';
-import levels from './kept-levels.json';
+const ARCHIVE_FOLDER = 'src/released/archive';
 
-const known = new Map(levels.map((level) => [level.id, level]));
+/** Implements `ArchivedEngine` with the release's own sources. */
+const ENGINE_ENTRY = `
+import { createSession, openSave, runScript } from '#session';
+import { archivedMargins as margins } from './src/domain/run/score.ts';
+import { continueSession } from './src/session/create-session.ts';
 
-export function liveThrough(save) {
-  const opened = openSave(save, (id) => known.get(id) ?? null);
-  if (!opened.ok) return opened;
-  const session = opened.value;
-  const { world } = session.frame();
-  const report = world.goal.outcome === 'running' ? null : session.report();
-  return { ok: true, value: { level: session.level, world, report } };
+function medalCriteria(level, seed) {
+  const session = createSession({ level, seed });
+  runScript(session, session.level.reference, level.setup.deadlineMs + 1);
+  return { margins, floorUserMs: session.report().floorUserMs };
 }
+
+export const engine = { createSession, continueSession, openSave, medalCriteria };
 `;
 
-/** Prints the built-in levels as the players of that release got them. */
-const LEVELS = `
-import { existsSync, readdirSync } from 'node:fs';
+const EXPORT_MARGINS = 'export const archivedMargins = { percent: medalLimits, graceUserMs: grace };';
+
+const PRINT_LEVELS = `
 import { compiledText } from './src/cli/compiled-text.ts';
-
-const ids = readdirSync('levels').filter((id) => existsSync('levels/' + id + '/level.yaml')).sort();
-console.log('[' + ids.map((id) => compiledText('levels/' + id)).join(',') + ']');
+import { builtInLevels } from './src/cli/load-level.ts';
+console.log('[' + builtInLevels().map((id) => compiledText('levels/' + id)).join(',') + ']');
 `;
 
-/** Engine and levels of a commit as one module, which lives through the saves of that release. */
-async function keepRules(folder: string): Promise<string> {
-  writeFileSync(join(folder, 'kept-levels.json'), runThere(folder, LEVELS));
-  writeFileSync(join(folder, 'kept-rules.js'), MODULE);
+const PRINT_QUESTIONS = `
+import { readStock } from './src/cli/items/read-stock.ts';
+console.log(JSON.stringify(readStock()));
+`;
+
+async function bundleEngine(folder: string): Promise<string> {
+  const entry = join(folder, 'archived-engine.js');
+  writeFileSync(entry, ENGINE_ENTRY);
+  appendFileSync(join(folder, 'src/domain/run/score.ts'), EXPORT_MARGINS);
   const bundles = await build({
     root: folder,
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
     build: {
-      lib: { entry: join(folder, 'kept-rules.js'), formats: ['es'] },
+      lib: { entry, formats: ['es'] },
       write: false,
       target: 'es2023',
       rolldownOptions: { output: { minify: true } },
@@ -47,12 +51,32 @@ async function keepRules(folder: string): Promise<string> {
   });
   const [bundle] = [bundles].flat();
   const chunk = bundle !== undefined && 'output' in bundle ? bundle.output[0] : undefined;
-  if (chunk?.type !== 'chunk') throw new Error('The build gave no module');
+  if (chunk?.type !== 'chunk') throw new Error('The build produced no module');
   return chunk.code;
 }
 
-const [commit, file] = process.argv.slice(2);
-if (commit === undefined || file === undefined) {
-  console.error('Usage: npx tsx scripts/release/keep-rules.ts COMMIT FILE.js');
+const dataModule = (name: string, json: string): string =>
+  `export const ${name} = JSON.parse(${JSON.stringify(json.trim())});`;
+
+async function archiveRelease(commit: string, folder: string): Promise<void> {
+  const header = `// @generated from commit ${commit} by scripts/release/archive-release.ts. Do not edit.`;
+  const write = (name: string, type: string, code: string) => {
+    const path = join(ARCHIVE_FOLDER, `${name}-${commit}`);
+    writeFileSync(`${path}.js`, `${header}\n${code}\n`);
+    writeFileSync(`${path}.d.ts`, `${header}\nexport const ${name}: ${type};\n`);
+  };
+  mkdirSync(ARCHIVE_FOLDER, { recursive: true });
+  write(
+    'levels',
+    "readonly import('#levels').CompiledLevel[]",
+    dataModule('levels', runThere(folder, PRINT_LEVELS)),
+  );
+  write('questions', "import('#exam').Stock", dataModule('questions', runThere(folder, PRINT_QUESTIONS)));
+  write('engine', "import('../archive-types.ts').ArchivedEngine", await bundleEngine(folder));
+}
+
+const [commit] = process.argv.slice(2);
+if (commit === undefined) {
+  console.error('Usage: npx tsx scripts/release/archive-release.ts COMMIT');
   process.exitCode = 2;
-} else writeFileSync(file, await withCommit(commit, keepRules));
+} else await withCommit(commit, (folder) => archiveRelease(commit, folder));

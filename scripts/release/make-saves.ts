@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { runThere, withCommit } from './check-out.ts';
 
 /** One run of a level as a release has saved it. */
@@ -18,19 +19,21 @@ import { builtInLevels, loadLevel } from './src/cli/load-level.ts';
 import { createSession, runScript } from '#session';
 
 const span = (ms) => Math.ceil(ms / 1000) + 's';
-const step = ({ name, waitMs, patienceMs, untilObjective, command }) => ({
+const step = ({ name, waitMs, patienceMs, untilObjective, untilFault, command }) => ({
   ...(name === '' ? {} : { name }),
   ...(waitMs === 0 ? {} : { wait: span(waitMs) }),
   ...(patienceMs === 0 ? {} : { patience: span(patienceMs) }),
   ...(untilObjective === null ? {} : { untilObjective }),
+  ...(untilFault === undefined ? {} : { untilFault }),
   do: command,
 });
 const kept = builtInLevels().map((id, index) => {
-  const level = loadLevel(id).value;
-  const session = createSession({ level, seed: index + 1 });
+  const { blunders, ...playable } = loadLevel(id).value;
+  const session = createSession({ level: playable, seed: index + 1 });
+  const { level } = session;
   runScript(session, level.reference, level.setup.deadlineMs + 1);
   const log = session.log();
-  const middle = session.fork(log[Math.floor(log.length / 2)].at);
+  const middle = session.fork(log[Math.floor(log.length / 2)]?.at ?? 1000);
   const rest = { steps: level.reference.slice(middle.log().length).map(step) };
   return { id, middle: middle.save(), rest, end: session.save() };
 });
@@ -45,8 +48,8 @@ if (commit === undefined || folder === undefined) {
   const runs = JSON.parse(await withCommit(commit, (there) => runThere(there, PLAY))) as readonly Kept[];
   mkdirSync(folder, { recursive: true });
   for (const { id, middle, rest, end } of runs) {
-    writeFileSync(join(folder, `${id}.middle.json`), `${JSON.stringify(middle)}\n`);
+    writeFileSync(join(folder, `${id}.middle.json.gz`), gzipSync(JSON.stringify(middle)));
     if (rest.steps.length > 0) writeFileSync(join(folder, `${id}.rest.json`), `${JSON.stringify(rest)}\n`);
-    writeFileSync(join(folder, `${id}.end.json`), `${JSON.stringify(end)}\n`);
+    writeFileSync(join(folder, `${id}.end.json.gz`), gzipSync(JSON.stringify(end)));
   }
 }

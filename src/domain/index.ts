@@ -46,7 +46,7 @@ export { unhealedFaults } from './run/faults/unhealed-faults.ts';
 export type * from './run/goal.ts';
 export { checkInvariants } from './run/invariants.ts';
 export type * from './run/ledger.ts';
-export { scoreReport, slaBandOf } from './run/score.ts';
+export { type MedalMargins, scoreReport, slaBandOf } from './run/score.ts';
 export type * from './run/score-report.ts';
 export { type Try, triesOf } from './run/tries.ts';
 export type { Remedy, WeaknessId } from './run/weaknesses/weakness.ts';

@@ -9,7 +9,7 @@ import {
   windowsComponents,
   withNeededComponents,
 } from '#domain';
-import { err, hashOf, ok, type Result } from '#kernel';
+import { err, ok, type Result } from '#kernel';
 import { checkReferences } from './check-references.ts';
 import { checkShape } from './check-shape.ts';
 import { checkTemptingTexts, checkTexts } from './check-texts.ts';
@@ -20,6 +20,7 @@ import { consoleIds } from './console-ids.ts';
 import { withDeclaredNames } from './declared-names.ts';
 import { cardModels, deviceModel, deviceModels } from './device-models.ts';
 import { type LevelError, LevelErrors, type Locate } from './level-error.ts';
+import { levelHashOf } from './level-hash.ts';
 import { type LevelFile, levelSchema } from './level-schema.ts';
 import { blundersSchema, scriptSchema } from './script-schema.ts';
 import { checkTwistNames } from './twists.ts';
@@ -58,7 +59,7 @@ export function compileLevel(
   const horizonMs = durationMs(level.horizon);
   return ok({
     id: level.id,
-    hash: hashOf({ setup, horizonMs, past, ...(twists === null ? {} : { twists }) }),
+    hash: levelHashOf({ setup, horizonMs, past, ...(twists === null ? {} : { twists }) }),
     setup,
     horizonMs,
     tools: consoleIds.filter((id) => level.tools.includes(id)),

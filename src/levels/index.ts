@@ -33,6 +33,7 @@ export {
   levelErrorCodes,
   type Place,
 } from './level-error.ts';
+export { levelHashOf } from './level-hash.ts';
 export type { WrittenLevel } from './level-schema.ts';
 export { scriptSchema, type WrittenStep } from './script-schema.ts';
 export type { LevelText } from './text-schema.ts';

@@ -2,7 +2,7 @@ import { lostUserMs } from '#domain/selectors';
 import type { ScriptedCommand } from '#levels';
 import { playScript } from './play-script.ts';
 import type { Session } from './session-types.ts';
-import { startWorld } from './start-world.ts';
+import { canStart, startWorld } from './start-world.ts';
 
 /** What an answer to a case comes to. */
 export interface AnswerCost {
@@ -18,7 +18,7 @@ export interface Answers {
 
 /** Plays the case of a run with its solution and with each tempting answer. Null where none of those does any harm. */
 export function answersTo({ level, seed }: Pick<Session, 'level' | 'seed'>): Answers | null {
-  if (level.tempting === undefined) return null;
+  if (level.tempting === undefined || !canStart(level, seed)) return null;
   const costOf = (script: readonly ScriptedCommand[]): AnswerCost => {
     const { world } = playScript(startWorld(level, seed), script, level.setup.deadlineMs);
     return { lostUserMs: lostUserMs(world), isWon: world.goal.outcome === 'won' };

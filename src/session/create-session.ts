@@ -61,13 +61,13 @@ export function restoreSession(
   seed: number,
   log: readonly Envelope<Command>[],
   at: SimTime,
-  { base = null, takenBack = 0 }: Partial<Pick<Past, 'base' | 'takenBack'>> = {},
+  { base = null, takenBack = 0, report = null }: Partial<Pick<Past, 'base' | 'takenBack' | 'report'>> = {},
 ): Session {
   const level = dealLevel(of, seed);
   const first: Checkpoint = { world: base?.world ?? startWorld(level, seed), logLength: 0 };
   const timeline = Timeline.from(first);
   const world = relive(first, log, at, (seen, logLength) => timeline.note(seen, logLength));
-  return new LiveSession(level, seed, { world, log, timeline, base, report: null, takenBack });
+  return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack });
 }
 
 const describeProblem = ({ path, message }: CommandError): string =>
@@ -209,7 +209,8 @@ class LiveSession implements Session {
     if (this.reported?.world !== world) {
       // The floor costs whole runs, so it is only looked for once there is a medal to give.
       const floorUserMs = world.goal.outcome === 'running' ? null : floorOf(this);
-      const report = scoreReport(world, { horizonMs: level.horizonMs, floorUserMs });
+      const margins = this.base?.criteria?.margins;
+      const report = scoreReport(world, { horizonMs: level.horizonMs, floorUserMs, margins });
       this.reported = { world, report: { ...report, ...this.inRecord() } };
     }
     return this.reported.report;

@@ -1,6 +1,6 @@
 import { troubleBegunBy, type World } from '#domain';
-import { hashOf, shuffled } from '#kernel';
-import type { CompiledLevel, LevelText, Twist, TwistPool } from '#levels';
+import { shuffled } from '#kernel';
+import { type CompiledLevel, type LevelText, levelHashOf, type Twist, type TwistPool } from '#levels';
 import { once } from './once.ts';
 
 /**
@@ -23,7 +23,7 @@ export const dealLevel = once((level: CompiledLevel, seed: number): CompiledLeve
   const past = level.past === null ? null : { ...level.past, steps: [...level.past.steps, ...steps] };
   return {
     ...rest,
-    hash: hashOf({ setup, horizonMs: level.horizonMs, past }),
+    hash: levelHashOf({ setup, horizonMs: level.horizonMs, past }),
     setup,
     past,
     drawn: ids,

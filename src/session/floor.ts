@@ -5,7 +5,7 @@ import { playScript } from './play-script.ts';
 import type { Session } from './session-types.ts';
 import { playMended } from './spared/play-mended.ts';
 import { stoodBeforeOutages } from './spared/stood.ts';
-import { startWorld } from './start-world.ts';
+import { canStart, startWorld } from './start-world.ts';
 
 /** How the reference solution fares on a seed. */
 interface Reference {
@@ -98,9 +98,9 @@ function practiceOf(tries: readonly Try[], known: readonly Try[]): number {
  * User-ms that nobody is blamed for in this run; null when unknown. It is what the reference solution loses on the seed, or more when
  * good practice came before the first fault: what that cost, and what the cluster then needed by itself with nothing standing weak.
  */
-export function floorOf(session: Session): number | null {
+function floorUnderCurrentRules(session: Session): number | null {
   const { level, seed } = session;
-  const reference = referenceOf(level, seed);
+  const reference = canStart(level, seed) ? referenceOf(level, seed) : null;
   if (reference === null) return null;
   const { world } = session.frame();
   const practice = practiceOf(triesOf(world), reference.tries);
@@ -120,4 +120,11 @@ export function floorOf(session: Session): number | null {
     return helped.has(fault) ? Math.max(0, change) : change;
   });
   return reference.lostUserMs + Math.max(0, practice + sumOf(changes));
+}
+
+/** The unavoidable loss. A migrated run may have had its outage under either rules, so it gets the higher figure. */
+export function floorOf(session: Session): number | null {
+  const current = floorUnderCurrentRules(session);
+  const original = session.base?.criteria?.floorUserMs ?? null;
+  return original === null ? current : Math.max(original, current ?? 0);
 }

@@ -1,10 +1,20 @@
 export { type AnswerCost, type Answers, answersTo } from './answers.ts';
-export { createSession, restoreSession } from './create-session.ts';
+export { continueSession, createSession, restoreSession } from './create-session.ts';
 export { dealLevel, stepsFor, twistsMet } from './deal-level.ts';
 export { createDirector, type Director, type ObjectiveView } from './director.ts';
 export { openSave } from './open-save.ts';
 export { createPacer, type Pacer, type PacerHost } from './pacer.ts';
 export { bareStage, runScript, stageOf } from './play-script.ts';
+export {
+  FIRST_RECORDED_RULES,
+  fullLog,
+  isReplayable,
+  recordRun,
+  recordSession,
+  segmentsOf,
+  truncateRun,
+} from './recorded-run.ts';
+export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { type Lived, laterSave } from './save-file.ts';
 export { namesNobody, withNames } from './script-names.ts';
 export { passUntil, type RefusedStep, type ScriptRun, type Stage } from './script-runner.ts';

@@ -12,6 +12,7 @@ import { err, hashOf, ms, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { continueSession, restoreSession } from './create-session.ts';
 import { dealLevel } from './deal-level.ts';
+import { isReplayable, recordRun } from './recorded-run.ts';
 import { sealOf } from './save-file.ts';
 import { shapeErrorOf } from './save-shape.ts';
 import type { FirstSaveFile, SaveError, SaveFile, Session } from './session-types.ts';
@@ -19,7 +20,7 @@ import type { FirstSaveFile, SaveError, SaveFile, Session } from './session-type
 type Opened = Result<Session, SaveError>;
 
 /** What a log cannot tell of a run. */
-type Kept = Partial<Pick<SaveFile, 'base' | 'takenBack'>>;
+type Kept = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
 
 /**
  * Opens a save: JSON text or its parsed value. Under the rules that it was played with it lives through the log again and
@@ -44,7 +45,10 @@ export function openSave(
   if (save.level.hash !== save.levelHash) return fail('levelChanged', 'levelHash', save.levelHash);
   // A level that is the same by now may have better texts; one that was changed is played on as it was.
   const level = known?.hash === save.levelHash ? known : { ...known, ...save.level };
-  return save.simVersion === rules.version ? relived(save, level, save) : movedOn(save, level, rules);
+  if (save.simVersion !== rules.version) return movedOn(save, level, rules);
+  // A run that finished under earlier rules keeps the report that those rules produced.
+  const finishedEarlier = save.base !== null && save.base.world.goal?.outcome !== 'running';
+  return relived(save, level, { ...save, report: finishedEarlier ? save.report : null });
 }
 
 function openFirst(save: FirstSaveFile, level: CompiledLevel | null, rules: Rules): Opened {
@@ -81,14 +85,14 @@ function movedOn(save: SaveFile, level: CompiledLevel, rules: Rules): Opened {
   if (world === null) return fail('simVersion', 'simVersion', String(save.simVersion));
   const problem = problemOf(world);
   if (problem !== null) return fail('malformed', 'world', problem);
-  return ok(
-    continueSession(
-      level,
-      save.seed,
-      { world, rules: save.simVersion },
-      { ...save, takenBack: save.takenBack ?? 0 },
-    ),
-  );
+  const criteria = save.base?.criteria;
+  const base = {
+    world,
+    rules: save.simVersion,
+    ...(isReplayable(save) ? { history: recordRun(save) } : {}),
+    ...(criteria === undefined ? {} : { criteria }),
+  };
+  return ok(continueSession(level, save.seed, base, { ...save, takenBack: save.takenBack ?? 0 }));
 }
 
 function problemOf(world: World): string | null {

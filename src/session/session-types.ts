@@ -1,4 +1,4 @@
-import type { Command, DomainEvent, ScoreReport, Verdict, World } from '#domain';
+import type { Command, DomainEvent, MedalMargins, ScoreReport, Verdict, World } from '#domain';
 import type { Actor, Envelope, SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
@@ -53,6 +53,34 @@ export interface Base {
   readonly world: World;
   /** The rules under which it had been played up to there. */
   readonly rules: number;
+  /** The run up to this point. Absent if it cannot be replayed from the start of the level. */
+  readonly history?: RecordedRun;
+  /** The criteria in force when the run started. Absent if it had already finished. */
+  readonly criteria?: MedalCriteria;
+}
+
+export interface MedalCriteria {
+  readonly margins: MedalMargins;
+  /** The reference solution's loss, or null if the solution did not win. */
+  readonly floorUserMs: number | null;
+}
+
+/** The end of a part of a run that was played under one rules version. */
+export interface RunSegment {
+  readonly simVersion: number;
+  /** The number of log entries from the start of the run to the end of this segment. */
+  readonly seq: number;
+  readonly now: number;
+  /** The world hash at `now`, or null if the rest of the segment has not been received yet. */
+  readonly hash: string | null;
+}
+
+/** Everything besides the level and seed that is needed to replay a run, even across upgrades. */
+export interface RecordedRun extends Omit<RunSegment, 'seq'> {
+  /** The entries of all segments, numbered consecutively. */
+  readonly entries: readonly Envelope<Command>[];
+  /** The segments before the last one, oldest first. */
+  readonly earlier?: readonly RunSegment[] | undefined;
 }
 
 /** The save of the first release: level, seed and log, which only its own rules can turn into a world. */

@@ -27,9 +27,14 @@ export const startWorld = once((of: CompiledLevel, seed) => {
 /** The world in which the log of a run begins: that of its level, or the one that went over to newer rules. */
 export const beginningOf = ({ base, level, seed }: Session): World => base?.world ?? startWorld(level, seed);
 
+/** False if the current rules reject a setup step, which can happen to a level stored by an earlier release. */
+export function canStart(level: CompiledLevel, seed: number): boolean {
+  if (level.past === null) return true;
+  const { run } = pastOf(level, seed);
+  return run.refused.length === 0 && run.given === level.past.steps.length;
+}
+
 function withPast(level: CompiledLevel, seed: number): World {
-  const { world, run } = pastOf(level, seed);
-  const steps = level.past?.steps.length ?? 0;
-  invariant(run.refused.length === 0 && run.given === steps, 'the past of a level is played to its end');
-  return beginRun(world, level.setup);
+  invariant(canStart(level, seed), 'the past of a level is played to its end');
+  return beginRun(pastOf(level, seed).world, level.setup);
 }

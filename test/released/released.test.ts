@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { currentRules, type Rules } from '#domain';
 import type { CompiledLevel } from '#levels';
@@ -6,6 +6,7 @@ import { openAnySave } from '#released';
 import { openSave, runScript, type SaveFile, type Session } from '#session';
 import { compileSteps, LevelErrors, scriptSchema } from '../../src/levels/index.ts';
 import { levelCalled } from '../levels/support.ts';
+import { readFixture } from './fixtures.ts';
 
 const releases = readdirSync(import.meta.dirname).filter((name) => /^\d+$/.test(name));
 
@@ -15,13 +16,12 @@ const nextRules: Rules = {
   migrations: { ...currentRules.migrations, [currentRules.version]: (world) => world },
 };
 
-const read = (release: string, name: string): string =>
-  readFileSync(`${import.meta.dirname}/${release}/${name}.json`, 'utf8');
+const read = (release: string, name: string): string => readFixture(`${release}/${name}.json`).toString();
 
 const levelsOf = (release: string): readonly string[] =>
   readdirSync(`${import.meta.dirname}/${release}`)
-    .filter((name) => name.endsWith('.middle.json'))
-    .map((name) => name.replace('.middle.json', ''));
+    .filter((name) => name.includes('.middle.json'))
+    .map((name) => name.replace(/\.middle\..*/, ''));
 
 async function opened(json: unknown, rules?: Rules): Promise<Session> {
   const session = await openAnySave(json, (id): CompiledLevel => levelCalled(id), rules);

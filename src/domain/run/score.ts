@@ -17,6 +17,14 @@ export interface ScoreInput {
   readonly horizonMs: number;
   /** Lost user-ms that nobody is blamed for, or null. */
   readonly floorUserMs: number | null;
+  /** Defaults to the margins of the current rules. */
+  readonly margins?: MedalMargins | undefined;
+}
+
+/** How far a run may exceed the unavoidable loss and still earn each medal. */
+export interface MedalMargins {
+  readonly percent: Readonly<Record<'gold' | 'silver', number>>;
+  readonly graceUserMs: Readonly<Record<'gold' | 'silver', number>>;
 }
 
 /** Share of the floor that a medal allows on top of it, in percent. */
@@ -31,11 +39,13 @@ export function slaBandOf(availability: number): SlaBand {
   return availability >= 0.95 ? 2 : 3;
 }
 
-function medalOf(world: World, lost: number, floor: number | null): Medal {
+function medalOf(world: World, lost: number, { floorUserMs: floor, margins }: ScoreInput): Medal {
   if (world.goal.outcome !== 'won') return 'none';
   if (floor === null || world.ledger.dataLoss === true) return 'bronze';
-  if (lost * 100 <= floor * (100 + medalLimits.gold) + grace.gold * 100) return 'gold';
-  return lost * 100 <= floor * (100 + medalLimits.silver) + grace.silver * 100 ? 'silver' : 'bronze';
+  const { percent, graceUserMs } = margins ?? { percent: medalLimits, graceUserMs: grace };
+  const earns = (medal: 'gold' | 'silver') =>
+    lost * 100 <= floor * (100 + percent[medal]) + graceUserMs[medal] * 100;
+  return (['gold', 'silver'] as const).find(earns) ?? 'bronze';
 }
 
 /** The stretches of the account as lines. What goes on in the next stretch of the same virtual server is one line with it. */
@@ -88,6 +98,6 @@ export function scoreReport(world: World, input: ScoreInput): ScoreReport {
     causes: causeLines(world),
     objectives: world.goal.objectives.map(({ id, metAt }) => ({ id, metAtMs: metAt })),
     floorUserMs: input.floorUserMs,
-    medal: medalOf(world, lost, input.floorUserMs),
+    medal: medalOf(world, lost, input),
   };
 }

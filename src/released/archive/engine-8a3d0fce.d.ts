@@ -1,0 +1,2 @@
+// @generated from commit 8a3d0fce by scripts/release/archive-release.ts. Do not edit.
+export const engine: import('../archive-types.ts').ArchivedEngine;

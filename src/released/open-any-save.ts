@@ -1,0 +1,47 @@
+import { currentRules, type Rules } from '#domain';
+import { ok, type Result } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import {
+  continueSession,
+  type FirstSaveFile,
+  laterSave,
+  openSave,
+  type SaveError,
+  type Session,
+} from '#session';
+import { loadArchivedEngine } from './archives.ts';
+
+type Opened = Result<Session, SaveError>;
+type FindLevel = (id: string) => CompiledLevel | null;
+
+/** Errors after which the first release's engine may still be able to open the save. */
+const NEEDS_ARCHIVE: readonly SaveError['code'][] = ['simVersion', 'level', 'levelChanged', 'hash'];
+
+/** Opens a save from any release. An unfinished run keeps the medal criteria that it started with. */
+export async function openAnySave(
+  json: unknown,
+  findLevel: FindLevel,
+  rules: Rules = currentRules,
+): Promise<Opened> {
+  const opened = openSave(json, findLevel, rules);
+  if (opened.ok) return ok(await withOriginalCriteria(opened.value));
+  if (!NEEDS_ARCHIVE.includes(opened.error.code)) return opened;
+  const save = (typeof json === 'string' ? JSON.parse(json) : json) as FirstSaveFile;
+  if (save.version !== 1 || save.simVersion !== 9) return opened;
+  // Saves from the first release contain no world, so its engine has to rebuild one from the log.
+  const { liveThrough } = await import('./rules-9.js');
+  const snapshot = liveThrough(save);
+  return snapshot.ok ? openSave(laterSave(save, snapshot.value), findLevel, rules) : snapshot;
+}
+
+/** Attaches the previous rules' medal criteria to a session that has just been migrated for the first time. */
+export async function withOriginalCriteria(session: Session, resume = continueSession): Promise<Session> {
+  const { base, level, seed } = session;
+  const { world } = session.frame();
+  const isJustMigrated = base?.world === world && base.rules !== world.simVersion;
+  if (!isJustMigrated || base.criteria !== undefined || world.goal.outcome !== 'running') return session;
+  const engine = await loadArchivedEngine(base.rules);
+  if (engine === null) return session;
+  const criteria = engine.medalCriteria(level, seed);
+  return resume(level, seed, { ...base, criteria }, { report: null, takenBack: session.takenBack() });
+}

@@ -1,0 +1,75 @@
+import { simVersion } from '#domain';
+import { err, ok, type Result } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import {
+  createSession,
+  type RecordedRun,
+  type ReplayFailure,
+  type RunSegment,
+  replaySegment,
+  type SaveFile,
+  type Session,
+  segmentsOf,
+} from '#session';
+import type { ArchivedEngine } from './archive-types.ts';
+import { loadArchivedEngine } from './archives.ts';
+import { openAnySave, withOriginalCriteria } from './open-any-save.ts';
+
+const UNSUPPORTED = err<ReplayFailure>({ seq: null, why: 'rules' });
+
+/**
+ * Replays each segment of a run under the rules that it was played with, and verifies the hashes. The resulting session
+ * uses the current rules. The caller is responsible for checking who was allowed to issue each command.
+ */
+export async function replayRun(
+  level: CompiledLevel,
+  seed: number,
+  run: RecordedRun,
+): Promise<Result<Session, ReplayFailure>> {
+  const started = await replayEarlierRules(level, seed, run);
+  if (!started.ok || run.simVersion !== simVersion) return started;
+  const offset = run.earlier?.at(-1)?.seq ?? 0;
+  const failure = replaySegment(started.value, run.entries.slice(offset), run, offset);
+  return failure === null ? started : err(failure);
+}
+
+/** Replays only the segments that predate the current rules. If there are none, the session is at the level's start. */
+export async function replayEarlierRules(
+  level: CompiledLevel,
+  seed: number,
+  run: RecordedRun,
+): Promise<Result<Session, ReplayFailure>> {
+  const segments = segmentsOf(run);
+  if (run.simVersion > simVersion || !isAscending(segments)) return UNSUPPORTED;
+  let save: SaveFile | null = null;
+  let offset = 0;
+  for (const segment of segments.filter((one) => one.simVersion < simVersion)) {
+    const engine = await loadArchivedEngine(segment.simVersion);
+    if (engine === null) return UNSUPPORTED;
+    const opened: Result<Session, unknown> =
+      save === null ? ok(engine.createSession({ level, seed })) : await migrateTo(engine, save);
+    if (!opened.ok) return UNSUPPORTED;
+    const failure = replaySegment(opened.value, run.entries.slice(offset, segment.seq), segment, offset);
+    if (failure !== null) return err(failure);
+    save = opened.value.save();
+    offset = segment.seq;
+  }
+  if (save === null) return ok(createSession({ level, seed }));
+  const migrated = await openAnySave(save, () => level);
+  return migrated.ok ? migrated : UNSUPPORTED;
+}
+
+function isAscending(segments: readonly RunSegment[]): boolean {
+  return segments.every((segment, index) => {
+    const previous = segments[index - 1];
+    return (
+      previous === undefined || (previous.simVersion < segment.simVersion && previous.seq <= segment.seq)
+    );
+  });
+}
+
+/** Migrates a save to an archived release as that release did, including the medal criteria. */
+async function migrateTo(engine: ArchivedEngine, save: SaveFile): Promise<Result<Session, unknown>> {
+  const opened = engine.openSave(save, () => null);
+  return opened.ok ? ok(await withOriginalCriteria(opened.value, engine.continueSession)) : opened;
+}

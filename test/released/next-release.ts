@@ -1,0 +1,97 @@
+import { execFile } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { simVersion } from '#domain';
+
+const SOURCES = ['src', 'scripts', 'levels', 'items', 'exams', 'public', 'test', 'docs'];
+
+/**
+ * A temporary copy of the product with the kinds of change that a later release brings: new rules, stricter medals,
+ * edited levels and different answer keys.
+ */
+export class NextRelease {
+  readonly folder = mkdtempSync(join(tmpdir(), 'cluster-room-next-'));
+  /** Node arguments that run this release's `cluster-room`. */
+  readonly program = ['--import', 'tsx', join(this.folder, 'src/cli/program.ts')];
+
+  constructor() {
+    const files = readdirSync('.', { withFileTypes: true }).filter(
+      (entry) => entry.isFile() && entry.name !== '.git',
+    );
+    for (const name of [...SOURCES, ...files.map((file) => file.name)])
+      cpSync(name, join(this.folder, name), { recursive: true });
+    symlinkSync(resolve('node_modules'), join(this.folder, 'node_modules'), 'junction');
+    this.changeRules();
+    // Every level gets a new hash.
+    for (const id of readdirSync('levels').filter((name) => /^\d/.test(name)))
+      this.edit(`levels/${id}/level.yaml`, (text) =>
+        text.replace(/^deadline: (\d+)/m, (_, n) => `deadline: ${Number(n) + 1}`),
+      );
+    // Every answer key moves to the next option.
+    this.edit('src/cli/items/read-stock.ts', (text) =>
+      text.replace('export function readStock(', `${ROTATE_KEYS}\nfunction readOriginalStock(`),
+    );
+  }
+
+  /** Calls a function exported by a module of the copy. Arguments and the result are passed as JSON. */
+  async call<T>(module: string, name: string, ...args: readonly unknown[]): Promise<T> {
+    const script = join(mkdtempSync(join(this.folder, 'call-')), 'main.ts');
+    writeFileSync(
+      script,
+      `import { ${name} as target } from '../${module}';
+      console.log(JSON.stringify((await target(...${JSON.stringify(args)})) ?? null));`,
+    );
+    return JSON.parse(await this.node('--import', 'tsx', script)) as T;
+  }
+
+  /** Builds the browser game into `dist` in the copy. */
+  async buildGame(): Promise<void> {
+    await this.node('node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error');
+  }
+
+  remove(): void {
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private changeRules(): void {
+    this.edit('src/domain/engine/engine.ts', (text) =>
+      text.replace(/simVersion = \d+/, `simVersion = ${simVersion + 1}`),
+    );
+    this.edit('src/domain/engine/migrations.ts', (text) =>
+      text.replace('migrations: { ', `migrations: { ${simVersion}: (world) => world, `),
+    );
+    this.edit('', (text) => text.replace(/[\w.]*timing\.nodeLostMs/g, '($& - 1_200)'));
+    // A new run that matches the reference solution no longer earns gold.
+    this.edit('src/domain/run/score.ts', (text) =>
+      text
+        .replace(/medalLimits = { gold: \d+/, 'medalLimits = { gold: -50')
+        .replace(/grace = { gold: [\d_]+/, 'grace = { gold: -1'),
+    );
+  }
+
+  private edit(path: string, change: (text: string) => string): void {
+    const file = join(this.folder, path);
+    const before = readFileSync(file, 'utf8');
+    const after = change(before);
+    if (after === before) throw new Error(`The planted change no longer applies to ${path}`);
+    writeFileSync(file, after);
+  }
+
+  private async node(...args: readonly string[]): Promise<string> {
+    const env = { ...process.env, NODE_ENV: 'production' };
+    const { stdout } = await promisify(execFile)(process.execPath, args, {
+      cwd: this.folder,
+      env,
+      maxBuffer: 1 << 28,
+    });
+    return stdout;
+  }
+}
+
+const ROTATE_KEYS = `export function readStock(...args) {
+  const bank = readOriginalStock(...args);
+  const rotate = (options) => options.map((option, index) => ({ ...option, isRight: options.at(index - 1).isRight }));
+  return { ...bank, items: bank.items.map((item) => ({ ...item, options: rotate(item.options) })) };
+}`;
