@@ -2,17 +2,24 @@
 export interface KeptText {
   /** Of which browser. */
   readonly writer: string;
+  /** Identifies the LMS attempt, which SCORM itself does not. Absent in data from release 8a3d0fce. */
+  readonly attempt?: string;
+  /** No points have been reported yet. In SCORM 2004, it is an error to read a score that was never set. */
+  readonly isUnscored?: boolean;
   readonly parts: readonly string[];
 }
 
 const SEPARATOR = '.';
+const HEADER_SEPARATOR = '~';
+const UNSCORED = 'u';
 
 /** Puts as many whole parts into a text as its limit allows, the first ones first. `left`: those without room. */
 export function writeKept(
-  { writer, parts }: KeptText,
+  { writer, attempt, isUnscored, parts }: KeptText,
   limit: number,
 ): { readonly text: string; readonly left: readonly string[] } {
-  let text = writer;
+  const header = attempt === undefined ? [writer] : [writer, attempt, isUnscored ? UNSCORED : ''];
+  let text = header.join(HEADER_SEPARATOR);
   const left: string[] = [];
   for (const part of parts) {
     if (text.length + SEPARATOR.length + part.length <= limit) text += SEPARATOR + part;
@@ -23,6 +30,7 @@ export function writeKept(
 
 /** Reads such a text. */
 export function readKept(text: string): KeptText {
-  const [writer = '', ...parts] = text.split(SEPARATOR);
-  return { writer, parts };
+  const [header = '', ...parts] = text.split(SEPARATOR);
+  const [writer = '', attempt, flag] = header.split(HEADER_SEPARATOR);
+  return { writer, ...(attempt !== undefined && { attempt, isUnscored: flag === UNSCORED }), parts };
 }

@@ -24,12 +24,21 @@ export interface Dialect {
   /** Says `ab-initio` at the first visit, when it is an error to ask for what was kept; null: one may ask. */
   readonly entry: string | null;
   readonly learner: string;
+  readonly mode: string;
+  readonly credit: string;
+  /** The element that holds `passed` or `failed`. */
+  readonly status: string;
   readonly grade: string;
   readonly kept: string;
   /** How long the kept text may be. */
   readonly limit: number;
   readonly standing: (standing: Standing, sessionMs: number) => Readonly<Record<string, string>>;
+  /** For each element that an LMS may send only when it changes: a different value that is safe to store briefly. */
+  readonly placeholders: Readonly<Record<string, (value: string) => string>>;
 }
+
+/** An unfinished attempt without points has no score yet. Reporting 0 would put a grade in the gradebook. */
+const hasScore = ({ grade, status }: Standing): boolean => grade > 0 || status !== 'incomplete';
 
 const two = (value: number): string => String(Math.floor(value)).padStart(2, '0');
 
@@ -44,16 +53,26 @@ export const dialects: Readonly<Record<ScormVersion, Dialect>> = {
     stay: ['cmi.core.exit', 'suspend'],
     entry: null,
     learner: 'cmi.core.student_id',
+    mode: 'cmi.core.lesson_mode',
+    credit: 'cmi.core.credit',
+    status: 'cmi.core.lesson_status',
     grade: 'cmi.core.score.raw',
     kept: 'cmi.suspend_data',
     limit: 4096,
     standing: ({ grade, status }, ms) => ({
       'cmi.core.score.min': '0',
       'cmi.core.score.max': '100',
-      'cmi.core.score.raw': String(grade),
+      ...(hasScore({ grade, status }) && { 'cmi.core.score.raw': String(grade) }),
       'cmi.core.lesson_status': status,
       'cmi.core.session_time': `${two(ms / 3_600_000).padStart(4, '0')}:${two((ms / 60_000) % 60)}:${two((ms / 1000) % 60)}`,
     }),
+    placeholders: {
+      // Moodle compares scores as numbers, so a different spelling is not enough.
+      'cmi.core.score.raw': (score) => Math.abs(Number(score) - 0.01).toFixed(2),
+      'cmi.core.lesson_status': (status) => (status === 'incomplete' ? 'browsed' : 'incomplete'),
+      // Readers skip the empty part after a trailing separator.
+      'cmi.suspend_data': (text) => `${text}.`,
+    },
   },
   '2004': {
     api: 'API_1484_11',
@@ -65,18 +84,24 @@ export const dialects: Readonly<Record<ScormVersion, Dialect>> = {
     stay: ['cmi.exit', 'suspend'],
     entry: 'cmi.entry',
     learner: 'cmi.learner_id',
+    mode: 'cmi.mode',
+    credit: 'cmi.credit',
+    status: 'cmi.success_status',
     grade: 'cmi.score.raw',
     kept: 'cmi.suspend_data',
     limit: 64_000,
     standing: ({ grade, status }, ms) => ({
       'cmi.score.min': '0',
       'cmi.score.max': '100',
-      'cmi.score.raw': String(grade),
-      'cmi.score.scaled': (grade / 100).toFixed(3),
+      ...(hasScore({ grade, status }) && {
+        'cmi.score.raw': String(grade),
+        'cmi.score.scaled': (grade / 100).toFixed(3),
+      }),
       'cmi.completion_status': status === 'incomplete' ? 'incomplete' : 'completed',
       'cmi.success_status': status === 'incomplete' ? 'unknown' : status,
       'cmi.session_time': `PT${Math.floor(ms / 1000)}S`,
     }),
+    placeholders: {},
   },
 };
 

@@ -3,16 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { makeScormPackage } from '../../src/cli/scorm.ts';
+import { runProgram } from '../../src/cli/run.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { LmsServer } from '../support/lms/lms-server.ts';
 
 /** What the command writes, in memory. */
-function packed(...words: readonly string[]): Uint8Array {
+async function packed(...words: readonly string[]): Promise<Uint8Array> {
   const folder = mkdtempSync(join(tmpdir(), 'lms-'));
   const lines: string[] = [];
   const output = { line: (line: string) => lines.push(line), error: (line: string) => lines.push(line) };
-  const code = makeScormPackage([...words, '--out', join(folder, 'package.zip')], output);
+  const code = await runProgram(['scorm', ...words, '--out', join(folder, 'package.zip')], output);
   expect(code, lines.join('\n')).toBe(0);
   const bytes = readFileSync(join(folder, 'package.zip'));
   rmSync(folder, { recursive: true });
@@ -30,7 +30,7 @@ const core = (lms: LmsServer) =>
   lms.kept?.cmi['core'] as { readonly lesson_status: string; readonly score: { readonly raw: string } };
 
 it('a level is begun in a learning platform, goes on at another computer, and its grade arrives after the line was down', async () => {
-  const lms = new LmsServer(packed('00-first-five-minutes'), '1.2');
+  const lms = new LmsServer(await packed('00-first-five-minutes'), '1.2');
   const url = await lms.open();
   const first = await sitDown(url);
   await first.game.getByRole('button', { name: 'Enter the room' }).click();
@@ -40,7 +40,7 @@ it('a level is begun in a learning platform, goes on at another computer, and it
   await first.page.keyboard.press('Enter');
   await first.game.getByText('16 cables are plugged in.').waitFor();
   await expect.poll(() => String(lms.kept?.cmi['suspend_data']).length).toBeGreaterThan(50);
-  expect(core(lms)).toMatchObject({ lesson_status: 'incomplete', score: { raw: '0' } });
+  expect(core(lms)).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
   const crashed = first.page.waitForEvent('crash');
   first.page.goto('chrome://crash').catch(() => {});
   await crashed;

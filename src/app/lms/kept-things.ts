@@ -1,6 +1,7 @@
 import { type LevelStanding, type LmsPackage, packValue, type Standing, shortRun, standingOf } from '#lms';
 import type { SaveFile } from '#session';
 import type { ExamRecord } from '../exam/exam-record.ts';
+import type { Keeper } from '../store/keeper.ts';
 import { parseProgress, progressIn } from '../store/progress.ts';
 import type { RunRecord } from '../store/runs.ts';
 
@@ -20,9 +21,20 @@ interface Thing {
 export class KeptThings {
   private readonly things = new Map<string, Thing>();
 
+  /** Packed runs that could not be replayed, by key. They stay in the suspend data until a new run replaces them. */
+  private readonly unreadable = new Map<string, string>();
+
+  static async read(store: Keeper, unreadable: Readonly<Record<string, string>> = {}): Promise<KeptThings> {
+    const things = new KeptThings();
+    for (const key of await store.keys()) if (TRAVELS.test(key)) things.note(key, await store.read(key));
+    for (const [key, part] of Object.entries(unreadable)) things.unreadable.set(key, part);
+    return things;
+  }
+
   /** Notes what is kept now; true when something was done. */
   note(key: string, value: unknown): boolean {
     if (!TRAVELS.test(key)) return false;
+    this.unreadable.delete(key);
     const before = this.things.get(key);
     if (value === undefined) return this.things.delete(key);
     const deeds = deedsIn(key, value);
@@ -30,11 +42,16 @@ export class KeptThings {
     return before?.deeds !== deeds;
   }
 
-  /** A packed text for each, in the order of their weight; `run`: the newest run, null when it cannot be made short. */
-  packed(): { readonly parts: readonly string[]; readonly run: string | null | undefined } {
-    const runs = this.runs().map(([key, thing]) => packedOnce(key, thing));
-    const others = [...this.things].filter(([key]) => !RUN.test(key)).map((one) => packedOnce(...one));
-    return { parts: [...others, ...runs].filter((part) => part !== null), run: runs[0] };
+  /** The packed parts, most important first. `required` lists the runs needed to resume; null is one that cannot be packed. */
+  packed(): { readonly parts: readonly string[]; readonly required: readonly (string | null)[] } {
+    const runs = this.runs().filter(([key]) => !this.unreadable.has(key));
+    const others = [...this.things].filter(([key]) => !RUN.test(key));
+    const parts = [...others, ...runs].map((one) => packedOnce(...one)).filter((part) => part !== null);
+    const required = runs.filter(([key], index) => index === 0 || key.startsWith('exam-room:'));
+    return {
+      parts: [...parts, ...this.unreadable.values()],
+      required: required.map((one) => packedOnce(...one)),
+    };
   }
 
   /** How far somebody has come in the package. */

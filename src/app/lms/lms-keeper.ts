@@ -8,8 +8,8 @@ import type { Keeper } from '../store/keeper.ts';
 export function lmsKeeper(
   browser: Keeper,
   place: string,
-  isLasting: Followed<boolean>,
-  onKept: (key: string, value: unknown) => void,
+  isLasting: Followed<boolean> = browser.isLasting,
+  onKept: (key: string, value: unknown) => void = () => {},
 ): Keeper {
   const write = async (key: string, value: unknown) => {
     await browser.write(place + key, value);
@@ -17,6 +17,7 @@ export function lmsKeeper(
   };
   return {
     isLasting,
+    scope: (browser.scope ?? '') + place,
     read: (key) => browser.read(place + key),
     write,
     async update(key, step) {

@@ -1,90 +1,88 @@
-import { LmsLine, type LmsPackage, readKept, type ShortRun, unpackValue, writeKept } from '#lms';
+import { type Host, LmsLine, type LmsPackage, readKept, writeKept } from '#lms';
 import { createStore } from '../store/external-store.ts';
 import { type Keeper, openKeeper } from '../store/keeper.ts';
-import { isRecord } from '../store/parse.ts';
-import { mergeProgress, parseProgress } from '../store/progress.ts';
-import { type RunRecord, setAsideRun } from '../store/runs.ts';
+import { openAttempt, sharedStore } from './attempt-store.ts';
 import { KeptThings } from './kept-things.ts';
 import { lmsKeeper } from './lms-keeper.ts';
-import { lmsNews, tellNews } from './lms-news.ts';
-import { homeOfPackage } from './lms-package.ts';
+import { type LmsNews, lmsNews, tellNews } from './lms-news.ts';
+import { importSuspendData } from './suspend-data.ts';
 
 /** While time passes and nothing is done, this is as much as another computer can lack. */
 const SEND_EVERY_MS = 30_000;
+const CHECK_TIMEOUT_MS = 10_000;
 
-/** Under this name the browser keeps what it knows of the platform's text. */
-const MARKS = 'lms';
+/** Connects to the LMS and returns the game's store for the current attempt. Changes to it are reported to the LMS. */
+export async function openLink(of: LmsPackage): Promise<Keeper> {
+  const line = LmsLine.open(
+    window,
+    of.version,
+    browserHost(() => onNews()),
+  );
+  const browser = await openKeeper();
+  tellNews({ line: stateOf(line), isLong: false, isForeign: false });
+  if (line === null) return sharedStore(browser, '', of);
+  const attempt = await openAttempt(browser, line, of);
+  const { writer, unreadable } = await importSuspendData(attempt.store, line.kept);
+  const things = await KeptThings.read(attempt.store, unreadable);
+  tellNews({ isForeign: Object.keys(unreadable).length > 0 });
+  let sentAt = performance.now();
 
-interface Marks {
-  /** Name of this browser in the platform's text. */
-  readonly writer: string;
-  /** The text that was taken over last: what was played here since then is newer. */
-  readonly taken: string;
-  readonly hasSent: boolean;
+  const onNews = () => {
+    tellNews({ line: stateOf(line) });
+    if (line.hasCommitted) attempt.markCommitted();
+  };
+  const send = () => {
+    if (!line.isGraded) return;
+    const { parts, required } = things.packed();
+    const standing = things.standing(of);
+    const isUnscored = standing.grade === 0 && line.grade === 0;
+    const { text, left } = writeKept({ writer, attempt: attempt.id, isUnscored, parts }, line.limit);
+    sentAt = performance.now();
+    line.send(standing, text);
+    tellNews({ isLong: required.some((run) => run === null || left.includes(run)) || !line.isKept });
+  };
+
+  // Progress is safe if either the browser or the LMS has it.
+  const isLasting = createStore(true);
+  const follow = () => isLasting.set(browser.isLasting.get() || !lmsNews.get().isLong);
+  lmsNews.subscribe(follow);
+  browser.isLasting.subscribe(follow);
+
+  // Register a new attempt, or deliver what an earlier visit could not.
+  const isLastWriter = readKept(line.kept).writer === writer;
+  if (line.kept === '' || isLastWriter || things.standing(of).grade > line.recorded.grade) send();
+  watchPage(line, send);
+  return lmsKeeper(attempt.store, '', isLasting, (key, value) => {
+    if (things.note(key, value) || performance.now() - sentAt > SEND_EVERY_MS) send();
+  });
 }
 
-/** Joins game and learning platform: gives the store that the game uses, with what the platform has kept. */
-export async function openLink(of: LmsPackage): Promise<Keeper> {
-  const things = new KeptThings();
-  const line = LmsLine.open(window, of.version, {
+function stateOf(line: LmsLine | null): LmsNews['line'] {
+  if (line === null) return 'none';
+  if (!line.isGraded) return 'ungraded';
+  if (!line.hasArrived) return 'waiting';
+  return line.isSending ? 'sending' : 'arrived';
+}
+
+function browserHost(onNews: () => void): Host {
+  return {
     now: () => performance.now(),
     later(ms, callback) {
       const timer = setTimeout(callback, ms);
       return () => clearTimeout(timer);
     },
-    onNews: () => onNews(),
-  });
-  const browser = await openKeeper();
-  const isLasting = createStore(browser.isLasting.get());
-  const keeper = lmsKeeper(browser, `lms:${line?.learner ?? ''}:${homeOfPackage(of)}:`, isLasting, onKept);
-  // What the platform has is kept as well.
-  const follow = () => {
-    const { line: state, isLong } = lmsNews.get();
-    isLasting.set(browser.isLasting.get() || (state !== 'none' && !isLong));
+    onNews,
+    checkConnection(done) {
+      // An offline player opens the package from local files and has no server to check.
+      if (!/^https?:/.test(document.URL)) return done(true);
+      const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
+      fetch(document.URL, { cache: 'no-store', redirect: 'manual', signal }).then(
+        // A redirect leads to the sign-in page: the LMS session has expired.
+        ({ status, type }) => done(status < 500 && type !== 'opaqueredirect'),
+        () => done(false),
+      );
+    },
   };
-  lmsNews.subscribe(follow);
-  browser.isLasting.subscribe(follow);
-  let marks = readMarks(await keeper.read(MARKS));
-  let sentAt = performance.now();
-  // What is taken over piece by piece must not go back in pieces.
-  let isReady = false;
-
-  function send(): void {
-    if (line === null) return;
-    const { parts, run } = things.packed();
-    const { text, left } = writeKept({ writer: marks.writer, parts }, line.limit);
-    sentAt = performance.now();
-    line.send(things.standing(of), text);
-    tellNews({ isLong: run === null || (run !== undefined && left.includes(run)) || !line.isKept });
-  }
-  function onKept(key: string, value: unknown): void {
-    const isNews = things.note(key, value) || performance.now() - sentAt > SEND_EVERY_MS;
-    if (isReady && isNews) send();
-  }
-  function onNews(): void {
-    tellNews({ line: line?.hasArrived === true ? 'arrived' : 'waiting' });
-    if (line?.hasArrived === true && !marks.hasSent) keepMarks({ hasSent: true });
-  }
-  function keepMarks(change: Partial<Marks>): void {
-    marks = { ...marks, ...change };
-    void keeper.write(MARKS, marks);
-  }
-
-  if (line === null) tellNews({ line: 'none' });
-  else if (line.kept === '') {
-    // The platform has begun anew, and so does the game.
-    if (marks.hasSent) for (const key of await keeper.keys()) await keeper.remove(key);
-  } else if (readKept(line.kept).writer !== marks.writer && line.kept !== marks.taken) {
-    await takeIn(keeper, line.kept);
-    keepMarks({ taken: line.kept });
-  }
-  for (const key of await keeper.keys()) things.note(key, await keeper.read(key));
-  follow();
-  isReady = true;
-  // That somebody has begun is news as well.
-  if (line?.kept === '') send();
-  if (line !== null) watchPage(line, send);
-  return keeper;
 }
 
 /** The page may go at any time, and the network may come back. */
@@ -98,35 +96,4 @@ function watchPage(line: LmsLine, send: () => void): void {
   window.addEventListener('pageshow', ({ persisted }) => {
     if (persisted) location.reload();
   });
-}
-
-/** Writes what the platform has kept into the browser's store. What that had of the same runs is put aside. */
-async function takeIn(keeper: Keeper, text: string): Promise<void> {
-  for (const part of readKept(text).parts) {
-    const thing = unpackValue(part);
-    if (!Array.isArray(thing) || typeof thing[0] !== 'string') continue;
-    const [key, value, run] = thing as [string, unknown, unknown];
-    if (!isRecord(run)) {
-      // A medal that was won here while the line was down stays.
-      if (key === 'progress')
-        await keeper.update(key, (now) => mergeProgress(parseProgress(now), parseProgress(value)));
-      else await keeper.write(key, value);
-      continue;
-    }
-    const { reliveRun } = await import('./relive-run.ts');
-    const save = await reliveRun(value as ShortRun);
-    if (save === null) {
-      tellNews({ isForeign: true });
-      continue;
-    }
-    if (key === `run:${save.levelId}`) await setAsideRun(keeper, save.levelId);
-    const record = { ...run, version: 1, levelId: save.levelId, save, updatedAt: Date.now() };
-    await keeper.write(key, record as unknown as RunRecord);
-  }
-}
-
-function readMarks(value: unknown): Marks {
-  if (isRecord(value) && typeof value['writer'] === 'string') return value as unknown as Marks;
-  const [number = 0] = crypto.getRandomValues(new Uint32Array(1));
-  return { writer: number.toString(36), taken: '', hasSent: false };
 }

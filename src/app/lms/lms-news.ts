@@ -2,7 +2,7 @@ import { createStore } from '../store/external-store.ts';
 
 /** What the trainee should know of the line to the learning platform. */
 export interface LmsNews {
-  readonly line: 'none' | 'arrived' | 'waiting';
+  readonly line: 'none' | 'ungraded' | 'sending' | 'arrived' | 'waiting';
   /** The run does not fit into what the platform keeps. */
   readonly isLong: boolean;
   /** The run of an earlier visit cannot go on. */

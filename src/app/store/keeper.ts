@@ -12,6 +12,8 @@ type Step = (now: unknown) => unknown;
 export interface Keeper {
   /** False while the browser refuses to read or to write: the game then lives until the tab closes. */
   readonly isLasting: Followed<boolean>;
+  /** Set if the store is one of several on this origin. Tabs share changes only within a scope. */
+  readonly scope?: string;
   read(key: string): Promise<unknown>;
   write(key: string, value: unknown): Promise<void>;
   /** Changes what is kept at that very moment, so that no other tab comes in between. Returns what is kept now. */

@@ -18,7 +18,7 @@ export async function share<T>(
   parse: (value: unknown) => T,
 ): Promise<Shared<T>> {
   const shown = createStore(parse(await keeper.read(key)));
-  const tabs = openChannel(`cluster-room:${key}`);
+  const tabs = openChannel(`cluster-room:${keeper.scope ?? ''}${key}`);
   let underWay = 0;
   tabs?.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
     // What is kept after the own change holds that of the other tab as well.

@@ -1,0 +1,90 @@
+import { readKept, type ShortRun, unpackValue } from '#lms';
+import type { ExamRecord } from '../exam/exam-record.ts';
+import type { Keeper } from '../store/keeper.ts';
+import { isRecord } from '../store/parse.ts';
+import { mergeProgress, parseProgress } from '../store/progress.ts';
+import { setAsideRun } from '../store/runs.ts';
+
+export const SYNC_KEY = 'lms';
+
+/** What a browser remembers about an attempt's suspend data. */
+interface SyncState {
+  /** Identifies this browser in the suspend data. */
+  readonly writer: string;
+  /** The suspend data that was imported last. Anything played here since then is newer. */
+  readonly taken: string;
+  /** Packed runs that could not be replayed, by key. */
+  readonly unreadable: Readonly<Record<string, string>>;
+}
+
+interface Entry {
+  readonly key: string;
+  readonly value: unknown;
+  /** The rest of the run record, if the value is a run. */
+  readonly run: unknown;
+  readonly part: string;
+}
+
+export function randomId(): string {
+  const [number = 0] = crypto.getRandomValues(new Uint32Array(1));
+  return number.toString(36);
+}
+
+export async function readSyncState(store: Keeper): Promise<SyncState> {
+  const stored = await store.read(SYNC_KEY);
+  return { writer: randomId(), taken: '', unreadable: {}, ...(isRecord(stored) && stored) };
+}
+
+export function entriesOf(suspendData: string): readonly Entry[] {
+  return readKept(suspendData).parts.flatMap((part) => {
+    const entry = unpackValue(part);
+    if (!Array.isArray(entry) || typeof entry[0] !== 'string') return [];
+    return [{ key: entry[0], value: entry[1], run: entry[2], part }];
+  });
+}
+
+/** Merges suspend data from another browser into the store, and retries runs that could not be replayed before. */
+export async function importSuspendData(store: Keeper, suspendData: string): Promise<SyncState> {
+  const before = await readSyncState(store);
+  const isNew = readKept(suspendData).writer !== before.writer && suspendData !== before.taken;
+  const unreadable: Record<string, string> = {};
+  const now = Date.now();
+  for (const [index, entry] of entriesOf(suspendData).entries()) {
+    const { key, value, run, part } = entry;
+    if (!isNew && before.unreadable[key] !== part) continue;
+    if (!isRecord(run)) await store.update(key, (local) => merge(key, local, value));
+    // The newest run is listed first.
+    else if (!(await importRun(store, entry, now - index))) unreadable[key] = part;
+  }
+  const after = { writer: before.writer, taken: isNew ? suspendData : before.taken, unreadable };
+  await store.write(SYNC_KEY, after);
+  return after;
+}
+
+async function importRun(store: Keeper, { key, value, run }: Entry, updatedAt: number): Promise<boolean> {
+  const save = await import('./relive-run.ts')
+    .then(({ reliveRun }) => reliveRun(value as ShortRun))
+    .catch(() => null);
+  if (save === null) return false;
+  if (key === `run:${save.levelId}`) await setAsideRun(store, save.levelId);
+  await store.write(key, { ...(run as object), version: 1, levelId: save.levelId, save, updatedAt });
+  return true;
+}
+
+/** Medals and exam results that were earned here while offline are kept. */
+function merge(key: string, local: unknown, remote: unknown): unknown {
+  if (key === 'progress') return mergeProgress(parseProgress(local), parseProgress(remote));
+  return key.startsWith('exam:') && isRecord(local) && isRecord(remote) ? mergeExam(local, remote) : remote;
+}
+
+function mergeExam(local: Partial<ExamRecord>, remote: Partial<ExamRecord>): Partial<ExamRecord> {
+  const { begun = [], past = [] } = remote;
+  const unsent = local.past?.filter(({ number }) => !past.some((one) => one.number === number)) ?? [];
+  if (unsent.length === 0) return remote;
+  const isAhead = begun.every((time) => local.begun?.includes(time));
+  return {
+    ...(isAhead ? local : remote),
+    begun: [...new Set([...(local.begun ?? []), ...begun])],
+    past: [...past, ...unsent].sort((a, b) => a.finishedAt - b.finishedAt),
+  };
+}

@@ -1,0 +1,172 @@
+import { setImmediate } from 'node:timers/promises';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { packValue } from '#lms';
+import { parseRecord, shareRecord } from '../../../src/app/exam/exam-record.ts';
+import { lmsNews } from '../../../src/app/lms/lms-news.ts';
+import type { Keeper } from '../../../src/app/store/keeper.ts';
+import { Computer } from '../../support/lms/computer.ts';
+import { type LaunchMode, MoodleActivity } from '../../support/lms/moodle-activity.ts';
+
+const EXAM = { levels: [], exam: 'clusters-in-brief' };
+const EXAM_KEY = `exam:${EXAM.exam}`;
+const NO_RESULT = { score: undefined, status: 'incomplete' };
+const PASSED = { score: '94.6', status: 'passed' };
+
+async function finishExam(store: Keeper, points: number): Promise<void> {
+  await store.update(EXAM_KEY, (stored) => {
+    const record = parseRecord(stored);
+    const result = { number: `n${points}`, finishedAt: points, points, isPassed: points >= 700 };
+    return { ...record, begun: [...record.begun, points], past: [...record.past, result] };
+  });
+  await setImmediate();
+}
+
+const pointsIn = async (store: Keeper) =>
+  parseRecord(await store.read(EXAM_KEY)).past.map(({ points }) => points);
+
+let activity: MoodleActivity;
+let computer: Computer;
+const open = (launch?: LaunchMode) => computer.open(activity, EXAM, launch);
+
+function setUp(version: MoodleActivity['version']): void {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  activity = new MoodleActivity(version);
+  computer = new Computer();
+}
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+describe.each(['1.2', '2004'] as const)('SCORM %s outages', (version) => {
+  beforeEach(() => setUp(version));
+
+  it.each([
+    ['isOffline', 946, PASSED],
+    ['isOffline', 0, { score: '0', status: 'failed' }],
+    ['isFailing', 946, PASSED],
+  ] as const)('after %s, delivers %i points and only then says so', async (outage, points, result) => {
+    const store = await open();
+    activity[outage] = true;
+    await finishExam(store, points);
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(lmsNews.get().line).toBe('waiting');
+    activity[outage] = false;
+    await computer.dispatch('online');
+    expect([activity.result, lmsNews.get().line]).toEqual([result, 'arrived']);
+    expect(await pointsIn(await new Computer().open(activity, EXAM))).toEqual([points]);
+  });
+
+  it('delivers at the next visit, even if another computer was used in between', async () => {
+    const store = await open();
+    await store.write(EXAM_KEY, parseRecord({}));
+    activity.isOffline = true;
+    await finishExam(store, 946);
+    await computer.dispatch('pagehide');
+    activity.isOffline = false;
+    await (await new Computer().open(activity, EXAM)).write('settings', { language: 'de' });
+    await open();
+    expect(activity.result).toEqual(PASSED);
+  });
+
+  it('keeps the work of a visit in which every commit failed', async () => {
+    activity.isFailing = true;
+    await finishExam(await open(), 946);
+    activity.isFailing = false;
+    await open();
+    expect(activity.result).toEqual(PASSED);
+  });
+
+  it('keeps a run that it cannot replay in the suspend data', async () => {
+    const level = { levels: ['01-first-cluster'], exam: null };
+    const part = packValue(['run:01-first-cluster', ['01-first-cluster', 'x', 9999, 1, 0, 'x', 0, []], {}]);
+    activity.stored = { 'cmi.exit': 'suspend', 'cmi.suspend_data': `other.${part}` };
+    for (const language of ['de', 'en']) {
+      await (await computer.open(activity, level)).write('settings', { language });
+      expect(lmsNews.get().isForeign).toBe(true);
+      expect(activity.stored['cmi.suspend_data']).toContain(part);
+    }
+  });
+});
+
+describe.each(['1.2', '2004'] as const)('SCORM %s attempts', (version) => {
+  beforeEach(() => setUp(version));
+
+  it('records no score when the package is only opened', async () => {
+    await open();
+    await computer.dispatch('pagehide');
+    expect(activity.result).toEqual(NO_RESULT);
+  });
+
+  it('starts every attempt empty', async () => {
+    for (const points of [300, 946]) {
+      await finishExam(await open(), points);
+      activity.startNewAttempt();
+    }
+    expect(await pointsIn(await open())).toEqual([]);
+    expect(activity.result).toEqual(NO_RESULT);
+  });
+
+  it('keeps activities with the same package apart', async () => {
+    const other = new MoodleActivity(version, 2);
+    await computer.open(other, EXAM);
+    const store = await open();
+    await store.write('evidence:n946', { points: 946 });
+    await finishExam(store, 946);
+    await finishExam(await computer.open(other, EXAM), 0);
+    expect(other.result).toEqual({ score: '0', status: 'failed' });
+    expect(await (await open()).read('evidence:n946')).toEqual({ points: 946 });
+  });
+
+  it('shares changes only between tabs of the same attempt', async () => {
+    const channels: string[] = [];
+    vi.stubGlobal(
+      'BroadcastChannel',
+      class extends EventTarget {
+        constructor(name: string) {
+          super();
+          channels.push(name);
+        }
+      },
+    );
+    for (const one of [activity, activity, new MoodleActivity(version, 2)])
+      await shareRecord(await computer.open(one, EXAM), EXAM.exam);
+    expect(channels.map((name) => name === channels[0])).toEqual([true, true, false]);
+  });
+
+  it('keeps a pass when a new version of the course has more levels', async () => {
+    const store = await computer.open(activity, { levels: ['a', 'b'], exam: null });
+    await store.write('progress', { levels: { a: { medal: 'gold' }, b: { medal: 'gold' } } });
+    const longer = await computer.open(activity, { levels: ['a', 'b', 'c'], exam: null }, { mode: 'normal' });
+    await longer.write('settings', {});
+    expect(activity.result).toEqual({ score: '100', status: 'passed' });
+  });
+});
+
+describe.each(['1.2', '2004'] as const)('SCORM %s ungraded modes', (version) => {
+  beforeEach(() => setUp(version));
+
+  it.each<LaunchMode>([{ mode: 'review' }, { mode: 'browse' }, { mode: 'normal', credit: 'no-credit' }])(
+    '%o shows the attempt and changes nothing, then or later',
+    async (launch) => {
+      await finishExam(await open(), 300);
+      const before = { ...activity.stored };
+      const store = await open(launch);
+      expect(await pointsIn(store)).toEqual([300]);
+      await finishExam(store, 946);
+      await computer.dispatch('pagehide');
+      expect([activity.stored, lmsNews.get().line]).toEqual([before, 'ungraded']);
+      await open({ mode: 'normal' });
+      expect(activity.result).toEqual({ score: '30', status: 'failed' });
+    },
+  );
+
+  it('a preview does not use up the first attempt', async () => {
+    await finishExam(await open({ mode: 'browse' }), 946);
+    await computer.dispatch('pagehide');
+    await open();
+    expect(activity.result).toEqual(NO_RESULT);
+  });
+});
