@@ -134,8 +134,10 @@ describe('README and docs', () => {
       ([, names = '', licence = '']) =>
         [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => [name, licence.replace(/^.*\| /, '')]),
     );
-    const { dependencies, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
-    const installed = Object.keys({ ...dependencies, ...devDependencies })
+    const { dependencies, optionalDependencies, devDependencies } = JSON.parse(
+      readFileSync('package.json', 'utf8'),
+    );
+    const installed = Object.keys({ ...dependencies, ...optionalDependencies, ...devDependencies })
       .filter((name) => !name.startsWith('@types/'))
       .map((name) => [name, JSON.parse(readFileSync(`node_modules/${name}/package.json`, 'utf8')).license]);
     expect(Object.fromEntries(credited)).toEqual(Object.fromEntries(installed));

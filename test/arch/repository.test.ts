@@ -4,7 +4,7 @@ import { join, relative, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const IGNORED = new Set(['.git', '.cache', 'node_modules', 'dist', 'program', 'test-results']);
-const BINARY = /\.(png|jpg|webp|woff2?|mp3|ogg|wav|ico)$/;
+const BINARY = /\.(png|jpg|webp|woff2?|mp3|ogg|wav|ico|gz)$/;
 /** This file spells out what it looks for. */
 const SELF = 'test/arch/repository.test.ts';
 
@@ -117,9 +117,11 @@ describe('repository', () => {
       string,
       Record<string, string>
     >;
-    const loose = Object.entries({ ...manifest['dependencies'], ...manifest['devDependencies'] }).filter(
-      ([, version]) => !/^(npm:[a-z-]+@)?\d+\.\d+\.\d+$/.test(version),
-    );
+    const loose = Object.entries({
+      ...manifest['dependencies'],
+      ...manifest['optionalDependencies'],
+      ...manifest['devDependencies'],
+    }).filter(([, version]) => !/^(npm:[a-z-]+@)?\d+\.\d+\.\d+$/.test(version));
     expect(loose).toEqual([]);
   });
 });

@@ -1,7 +1,8 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { isAvailable, type Prerequisite } from '../prerequisite.ts';
 
 /** Where Debian keeps the programs of PostgreSQL; others have them on the path. */
@@ -27,11 +28,13 @@ export const postgresPrerequisite: Prerequisite = {
 export const hasPostgres = (): boolean => isAvailable(postgresPrerequisite);
 
 /** PostgreSQL refuses to run as root. */
-function run(name: string, ...words: readonly string[]): void {
+function commandLine(name: string, args: readonly string[]): readonly [string, readonly string[]] {
   const program = programOf(name);
-  const isRoot = process.getuid?.() === 0;
-  const [command = program, ...before] = isRoot ? ['runuser', '-u', 'postgres', '--', program] : [program];
-  execFileSync(command, [...before, ...words], { stdio: ['ignore', 'ignore', 'inherit'], cwd: tmpdir() });
+  return process.getuid?.() === 0 ? ['runuser', ['-u', 'postgres', '--', program, ...args]] : [program, args];
+}
+
+function run(name: string, ...args: readonly string[]): void {
+  execFileSync(...commandLine(name, args), { stdio: ['ignore', 'ignore', 'inherit'], cwd: tmpdir() });
 }
 
 /** A PostgreSQL of its own for the time of a test, on this machine only. */
@@ -49,6 +52,21 @@ export class TemporaryPostgres {
       ...['-D', data, '-l', join(this.folder, 'log'), '-w', 'start'],
       ...['-o', `-p ${port} -h 127.0.0.1 -k ${this.folder}`],
     );
+  }
+
+  /** Resolves when the server accepts connections again. `immediate` simulates a crash. */
+  async restart(mode: 'fast' | 'immediate'): Promise<void> {
+    const args = [
+      '-D',
+      join(this.folder, 'data'),
+      '-l',
+      join(this.folder, 'log'),
+      '-m',
+      mode,
+      '-w',
+      'restart',
+    ];
+    await promisify(execFile)(...commandLine('pg_ctl', args), { cwd: tmpdir() });
   }
 
   close(): void {
