@@ -11,8 +11,8 @@ import sizeDebt from './size-debt.json' with { type: 'json' };
 const SIZE_DEBT: Readonly<Record<string, number>> = sizeDebt;
 
 const PLANTED = 'test/arch/planted';
-const product = readSources('.', ['src']);
 const everything = readSources('.', ['src', 'scripts', 'test'], /^test\/arch\/planted\//);
+const product = everything.filter(({ path }) => path.startsWith('src/'));
 
 describe('the checks of the source', () => {
   it('read the whole product', () => {

@@ -2,6 +2,8 @@ import { execFile } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 
 const COMPILER = 'node_modules/typescript-native/bin/tsc';
+/** Parallel checkers repeat each other's work, and the other cores are busy with tests. */
+const ONE_CHECKER = ['--checkers', '1'];
 
 /** What a tool of the project printed, and whether it failed. */
 function run(
@@ -25,8 +27,14 @@ async function complaints(script: string, ...args: string[]): Promise<string> {
 /** Tests and not steps before the tests, so that one run tells about all of them and ends in one closing line. */
 describe('toolchain', () => {
   it.each(['engine', 'web', 'node'])('the compiler accepts tsconfig.%s.json', async (name) => {
-    const { failed, text } = await run(COMPILER, '-p', `tsconfig.${name}.json`, '--listFiles');
-    const lines = text.split('\n').filter((line) => line !== '' && !line.includes('/node_modules/'));
+    const { failed, text } = await run(
+      COMPILER,
+      '-p',
+      `tsconfig.${name}.json`,
+      '--listFiles',
+      ...ONE_CHECKER,
+    );
+    const lines = text.split(/\r?\n/).filter((line) => line !== '' && !line.includes('/node_modules/'));
     const files = lines.filter((line) => /\.(tsx?|mts|json|mjs)$/.test(line));
     expect(lines.filter((line) => !files.includes(line))).toEqual([]);
     expect(failed).toBe(false);

@@ -7,6 +7,7 @@ const LONGEST = [
   'test/properties/harmless-extras.slow.test.ts',
   'test/e2e/package-from-git.test.ts',
   'test/arch/toolchain.test.ts',
+  'test/arch/boundaries.test.ts',
   'test/properties/liveness.slow.test.ts',
   'test/properties/random-commands-1.slow.test.ts',
   'test/properties/random-commands-2.slow.test.ts',
@@ -21,13 +22,15 @@ const LONGEST = [
   'test/e2e/wizards-resources.test.ts',
   'test/e2e/wizards-windows.test.ts',
   'test/e2e/classroom.test.ts',
-  'test/e2e/held-exam.test.ts',
   'test/e2e/two-tabs.test.ts',
   'test/e2e/write-level.test.ts',
   'test/e2e/screens-room.test.ts',
   'test/e2e/screens-shell.test.ts',
-  'test/unit/exam/items.test.ts',
-  'test/unit/authoring/edit-yaml.test.ts',
+  'test/unit/exam/items.slow.test.ts',
+  'test/unit/authoring/edit-yaml.slow.test.ts',
+  'test/scenarios/scenarios.test.ts',
+  'test/properties/random-commands.test.ts',
+  'test/levels/solutions.test.ts',
 ];
 
 /** Begins with the files that take longest: one that is begun last has one processor at work and the others idle. */

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { CompiledLevel } from '#levels';
-import { loadLevel } from '../../../src/cli/load-level.ts';
+import { levelCalled } from '../../levels/support.ts';
 
 const root = new URL('../../../', import.meta.url);
 
@@ -31,9 +31,7 @@ describe.each(['en', 'de'] as const)('names in the hints, %s', (language) => {
   const known = textsOnScreen(language);
 
   it.each(levels)('%s quotes only what stands on the screen', (id) => {
-    const level = loadLevel(id);
-    if (!level.ok) throw new Error(`${id} cannot be loaded`);
-    const names = hintsOf(level.value, language).flatMap((hint) =>
+    const names = hintsOf(levelCalled(id), language).flatMap((hint) =>
       [...hint.matchAll(quoted[language])].map((match) => match[1] ?? ''),
     );
     expect(names.filter((name) => !known.has(name))).toEqual([]);
