@@ -1,4 +1,4 @@
-import { type Card, createEmptyCard, fsrs, Rating } from 'ts-fsrs';
+import { type Card, createEmptyCard, fsrs, Rating, State } from 'ts-fsrs';
 import type { PracticeItem } from '#exam';
 import { isRecord } from '../store/parse.ts';
 
@@ -14,14 +14,38 @@ const schedule = fsrs();
 export function parseLearnt(value: unknown): Learnt {
   const cards = isRecord(value) && isRecord(value['cards']) ? value['cards'] : {};
   const sound = Object.entries(cards).filter(
-    ([, card]) => isRecord(card) && !Number.isNaN(new Date(card['due'] as Date).getTime()),
+    ([, card]) =>
+      isRecord(card) && (Number.isFinite(card['reps']) || Number.isFinite(timeOf(card['due'] as Date))),
   );
-  return { version: 1, cards: Object.fromEntries(sound) as Record<string, Card> };
+  return { version: 1, cards: Object.fromEntries(sound.map(([id, card]) => [id, repaired(card as Card)])) };
+}
+
+const timeOf = (date: Date | null | undefined): number => new Date(date ?? Number.NaN).getTime();
+
+/**
+ * A card answered after the clock was set back may be stored with NaN, which JSON turns into null. Its memory state cannot
+ * be recovered, so scheduling starts over. The due date and the answer counts are kept.
+ */
+function repaired(card: Card): Card {
+  const { stability, difficulty, reps, lapses, scheduled_days, learning_steps, state } = card;
+  const hasNumbers = [stability, difficulty, reps, lapses, scheduled_days, learning_steps].every(
+    Number.isFinite,
+  );
+  const hasMemory = stability > 0 && difficulty > 0 && Number.isFinite(timeOf(card.last_review));
+  if (hasNumbers && hasMemory && state in State && Number.isFinite(timeOf(card.due))) return card;
+  const count = (value: number) => (Number.isFinite(value) ? value : 0);
+  return {
+    ...createEmptyCard<Card>(new Date(timeOf(card.due) || 0)),
+    reps: count(reps),
+    lapses: count(lapses),
+  };
 }
 
 /** Enters an answer: what was wrong comes back soon, what was right later and later. */
 export function withAnswer(learnt: Learnt, id: string, isRight: boolean, now: Date): Learnt {
-  const before: Card = learnt.cards[id] ?? createEmptyCard(now);
+  const stored: Card = learnt.cards[id] ?? createEmptyCard(now);
+  // FSRS is undefined for negative elapsed time. If the clock was set back, no time has elapsed.
+  const before = timeOf(stored.last_review) > now.getTime() ? { ...stored, last_review: now } : stored;
   const { card } = schedule.next(before, now, isRight ? Rating.Good : Rating.Again);
   return { version: 1, cards: { ...learnt.cards, [id]: card } };
 }

@@ -27,3 +27,41 @@ it('what is kept survives as JSON, and what makes no sense is new again', () => 
   expect(Object.keys(read.cards)).toEqual(['a']);
   expect(standingOf(items, read, new Date(now.getTime() + day)).due.map(({ id }) => id)).toEqual(['a']);
 });
+
+const start = Date.UTC(2026, 5, 1);
+const reviewed = [0, 1, 4].reduce(
+  (learnt, days) => withAnswer(learnt, 'a', true, new Date(start + days * day)),
+  parseLearnt(undefined),
+);
+
+it.each([true, false])(
+  'treats an answer after the clock was set back as an immediate repeat (correct: %s)',
+  (isRight) => {
+    const repeat = withAnswer(reviewed, 'a', isRight, new Date(start + 4 * day)).cards['a'];
+    for (const days of [3, -400]) {
+      const now = new Date(start + days * day);
+      const card = withAnswer(reviewed, 'a', isRight, now).cards['a'];
+      expect(card).toMatchObject({
+        stability: repeat?.stability,
+        scheduled_days: repeat?.scheduled_days,
+        reps: 4,
+      });
+      expect(card?.due.getTime()).toBeGreaterThan(now.getTime());
+    }
+  },
+);
+
+it.each([
+  { stability: Number.NaN },
+  { stability: null },
+  { difficulty: Number.NaN },
+  { stability: null, scheduled_days: null, due: null },
+  { stability: Number.NaN, due: new Date(Number.NaN) },
+])('repairs a card stored with %o and keeps its answer count', (damage) => {
+  const healthy = reviewed.cards['a'];
+  const stored = parseLearnt({ cards: { a: { ...healthy, ...damage }, b: healthy } });
+  const now = new Date(start + 100 * day);
+  const { cards } = withAnswer(stored, 'a', true, now);
+  expect(cards['a']).toEqual({ ...withAnswer(parseLearnt(undefined), 'a', true, now).cards['a'], reps: 4 });
+  expect(cards['b']).toEqual(healthy);
+});
