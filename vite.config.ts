@@ -6,6 +6,7 @@ import { itemsPlugin } from './scripts/vite/items-plugin.ts';
 import { lazyImports } from './scripts/vite/lazy-imports.ts';
 import { levelFilesPlugin } from './scripts/vite/level-files-plugin.ts';
 import { levelsPlugin } from './scripts/vite/levels-plugin.ts';
+import { licenseNotices } from './scripts/vite/license-notices.ts';
 import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
 import { phaserSlim } from './scripts/vite/phaser-slim.ts';
 import { strictPolicy } from './scripts/vite/strict-policy.ts';
@@ -22,6 +23,7 @@ const ROOM =
   /src[\\/](?:kernel|domain|session|content|rack[\\/]model|app[\\/](?:game|play))[\\/]|node_modules[\\/](?:xstate|zod[\\/]v4[\\/](?:mini|locales|core(?![\\/].*json-schema)))[\\/]/;
 
 const root = fileURLToPath(new URL('.', import.meta.url));
+const licenses = licenseNotices();
 
 export default defineConfig({
   // Relative, so that a web server can have the built game in any folder. Opened as a file it does not run, and says so:
@@ -37,8 +39,10 @@ export default defineConfig({
     levelFilesPlugin({ root }),
     textsPlugin(),
     earlyRoom(),
+    licenses.emit,
     offlinePlugin(),
   ],
+  worker: { plugins: () => [licenses.collect()] },
   server: { host: '127.0.0.1' },
   // The strictest policy that the game keeps to, so that every browser test finds what would break it.
   preview: {

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 
 const ENTRY = fileURLToPath(new URL('./phaser-slim-entry.js', import.meta.url));
-const VIRTUAL = '\0phaser-slim';
+export const PHASER_SLIM = '\0phaser-slim';
 
 /** Phaser's own build flags; its sources ask for them with `typeof FLAG`. */
 const FLAGS: Readonly<Record<string, boolean>> = {
@@ -97,8 +97,8 @@ export function phaserSlim(): Plugin {
     name: 'phaser-slim',
     enforce: 'pre',
     config: () => ({ optimizeDeps: { exclude: ['phaser'] } }),
-    resolveId: (id) => (id === 'phaser' ? VIRTUAL : null),
-    load: (id) => (id === VIRTUAL ? code() : null),
+    resolveId: (id) => (id === 'phaser' ? PHASER_SLIM : null),
+    load: (id) => (id === PHASER_SLIM ? code() : null),
   };
 }
 
