@@ -1,4 +1,4 @@
-import { type BenchSection, isKept, type Measurement, showTable } from './measure.ts';
+import { type BenchSection, isKept, showTable } from './measure.ts';
 import { bundleSize } from './sections/bundle-size.ts';
 import { classroom } from './sections/classroom.ts';
 import { crowd } from './sections/crowd.ts';
@@ -25,22 +25,27 @@ const SECTIONS: readonly BenchSection[] = [
 /** Runs the sections that are named on the command line, or all; exit code 1 when a promise is broken. */
 async function main(names: readonly string[]): Promise<number> {
   const chosen = names.length === 0 ? SECTIONS : SECTIONS.filter(({ name }) => names.includes(name));
-  if (chosen.length === 0) {
+  if (chosen.length < new Set(names).size) {
     console.error(`Sections: ${SECTIONS.map(({ name }) => name).join(', ')}`);
     return 2;
   }
-  const rows: Measurement[] = [];
-  const broken: string[] = [];
-  for (const section of chosen) {
-    try {
-      rows.push(...(await section.run()));
-    } catch (error) {
-      broken.push(`${section.name}: ${error instanceof Error ? error.message : String(error)}`);
-    }
+  const failed: string[] = [];
+  for (const section of chosen) if (!(await runSection(section))) failed.push(section.name);
+  console.log(failed.length === 0 ? '\nAll limits were met.' : `\nFailed sections: ${failed.join(', ')}`);
+  return failed.length === 0 ? 0 : 1;
+}
+
+/** Prints a section's results as soon as it finishes, and returns whether it met all its limits. */
+async function runSection(section: BenchSection): Promise<boolean> {
+  console.log(`\n[${section.name}]`);
+  try {
+    const rows = await section.run();
+    if (rows.length > 0) console.log(showTable(rows));
+    return rows.every(isKept);
+  } catch (error) {
+    console.error(`${section.name}: ${error instanceof Error ? error.message : String(error)}`);
+    return false;
   }
-  console.log(showTable(rows));
-  for (const line of broken) console.error(line);
-  return broken.length === 0 && rows.every(isKept) ? 0 : 1;
 }
 
 process.exit(await main(process.argv.slice(2)));

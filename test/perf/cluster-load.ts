@@ -58,8 +58,8 @@ export function given(world: World, command: Command): World {
 }
 
 /** What a stretch of simulated time cost: events are those that entered the queue. */
-export function measured(world: World, run: (world: World) => World): Load & { readonly after: World } {
+export function measured(world: World, run: (world: World) => World): Load {
   const before = performance.now();
   const after = run(world);
-  return { after, realMs: performance.now() - before, events: after.seq - world.seq };
+  return { realMs: performance.now() - before, events: after.seq - world.seq };
 }

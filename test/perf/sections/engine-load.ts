@@ -1,10 +1,11 @@
-import { type Command, rows, type World } from '#domain';
+import { type Command, drainUntil, rows, type World } from '#domain';
+import { measureCost } from '../baseline.ts';
 import { exchangeCluster, given, groupsCluster, measured, nodeNames, passTime } from '../cluster-load.ts';
-import { type BenchSection, type Measurement, median } from '../measure.ts';
+import { type BenchSection, median } from '../measure.ts';
+import { DAY_MS, dayRows, playIdleDay } from '../simulated-day.ts';
 
 const ROUNDS = 3;
 const MINUTE_MS = 60_000;
-const DAY_MS = 1_440 * MINUTE_MS;
 const BETWEEN_FAULTS_MS = 10 * MINUTE_MS;
 const UNTIL_MENDED_MS = 5 * MINUTE_MS;
 
@@ -15,7 +16,12 @@ export const engineLoad: BenchSection = {
   name: 'load',
   run: async () => {
     const cluster = exchangeCluster();
-    return [idleDay(cluster), dayOfFaults(cluster)];
+    const idle = measureCost(() => () => playIdleDay(cluster, drainUntil));
+    const busy = measureCost(() => () => playBusyDay(cluster));
+    return [
+      ...dayRows('Idle day on 8 nodes', idle, { baselines: 0.65, speed: 10_000 }),
+      ...dayRows('Busy day on 8 nodes', busy, { baselines: 13, speed: 2_000 }),
+    ];
   },
 };
 
@@ -28,7 +34,7 @@ export const engineGrowth: BenchSection = {
       ...[1, 10, 30, 100].map((groups) => [4, groups] as const),
     ];
     const lines = sizes.map(([nodes, groups]) => growthLine(nodes, groups));
-    console.log(['nodes  groups  resources  events of a node crash  ms an event', ...lines, ''].join('\n'));
+    console.log(['nodes  groups  resources  events of a node crash  ms an event', ...lines].join('\n'));
     return [];
   },
 };
@@ -49,39 +55,16 @@ function faultNumber(number: number): Fault {
   return faults[number % faults.length] as Fault;
 }
 
-function idleDay(cluster: World): Measurement {
-  const { realMs } = measured(cluster, (world) => passTime(world, DAY_MS));
-  return {
-    name: 'Idle day of 8 nodes with 7 Exchange virtual servers, to real time',
-    value: DAY_MS / Math.max(realMs, 0.001),
-    unit: 'x',
-    limit: 10_000,
-    sense: 'at least',
-    detail: `a day in ${realMs.toFixed(2)} ms`,
-  };
-}
-
-function dayOfFaults(cluster: World): Measurement {
-  const { after, realMs, events } = measured(cluster, (start) => {
-    let world = start;
-    for (let number = 0; number < DAY_MS / BETWEEN_FAULTS_MS; number += 1) {
-      const fault = faultNumber(number);
-      world = passTime(given(world, { type: 'injectFault', ...fault }), UNTIL_MENDED_MS);
-      world = passTime(given(world, { type: 'healFault', ...fault }), BETWEEN_FAULTS_MS - UNTIL_MENDED_MS);
-    }
-    return world;
-  });
-  const struck = after.events.filter(({ type }) => type === 'fault.struck').length;
-  if (after.now !== cluster.now + DAY_MS || struck !== DAY_MS / BETWEEN_FAULTS_MS)
-    throw new Error(`The day of faults did not pass: ${struck} struck by ${after.now} ms`);
-  return {
-    name: 'Day of the same cluster with a fault every ten minutes, to real time',
-    value: DAY_MS / realMs,
-    unit: 'x',
-    limit: 2_000,
-    sense: 'at least',
-    detail: `a day in ${(realMs / 1_000).toFixed(1)} s, ${events} events, ${(realMs / events).toFixed(2)} ms each`,
-  };
+function playBusyDay(cluster: World): void {
+  let world = cluster;
+  for (let number = 0; number < DAY_MS / BETWEEN_FAULTS_MS; number += 1) {
+    const fault = faultNumber(number);
+    world = passTime(given(world, { type: 'injectFault', ...fault }), UNTIL_MENDED_MS);
+    world = passTime(given(world, { type: 'healFault', ...fault }), BETWEEN_FAULTS_MS - UNTIL_MENDED_MS);
+  }
+  const struck = world.events.filter(({ type }) => type === 'fault.struck').length;
+  if (world.now !== cluster.now + DAY_MS || struck !== DAY_MS / BETWEEN_FAULTS_MS)
+    throw new Error(`The day of faults did not pass: ${struck} struck by ${world.now} ms`);
 }
 
 /** The first node has everything, and its Cluster service crashes: all groups go elsewhere. */

@@ -1,10 +1,10 @@
 import { minutes } from '#kernel';
 import { createSession, sparedIn } from '#session';
 import { loadLevel } from '../../../src/cli/load-level.ts';
-import { type BenchSection, cpuMsOf, median } from '../measure.ts';
+import { costRow, measureCost } from '../baseline.ts';
+import type { BenchSection } from '../measure.ts';
 
 const LEVEL = '06-somebody-elses-cluster';
-const ROUNDS = 3;
 
 /** How long the debrief works in the background: a room with six weaknesses, whose mail server loses its power after 45 of 90 minutes. */
 export const spared: BenchSection = {
@@ -17,16 +17,15 @@ export const spared: BenchSection = {
     session.submit({ type: 'injectFault', fault: 'power', target: { kind: 'ownerOfEvs' } }, 'instructor');
     session.advanceTo(minutes(90));
     let found = 0;
-    const rounds = Array.from({ length: ROUNDS }, () =>
-      cpuMsOf(() => {
-        const all = sparedIn(session).at(-1);
-        found = all?.weakness === 'all' ? all.parts.length : 0;
-      }),
-    );
+    const cost = measureCost(() => () => {
+      const all = sparedIn(session).at(-1);
+      found = all?.weakness === 'all' ? all.parts.length : 0;
+    });
     return [
+      costRow('Debrief analysis of a 90-minute run: cost', cost, 2),
       {
-        name: 'Processor time to find what would have spared the minutes of 90 minutes',
-        value: median(rounds) / 1_000,
+        name: 'Debrief analysis of a 90-minute run: CPU time',
+        value: cost.cpuMs / 1_000,
         unit: 's',
         limit: 10,
         sense: 'at most',
