@@ -1,4 +1,4 @@
-import { decodeText, sizeFault, type TextFault, yamlLimits } from '#files';
+import { decodeText, findFileName, sizeFault, type TextFault, yamlLimits } from '#files';
 import { err, type Result } from '#kernel';
 import type { LevelSources, Locate } from '#levels';
 import { parseYaml, unreadFile, type YamlFile } from './parse-yaml.ts';
@@ -50,10 +50,8 @@ export function levelFilesIn(files: ReadonlyMap<string, Uint8Array>, folder: str
 /** The folders that hold a `level.yaml`, each with its last slash; the outermost first. */
 export function levelFoldersIn(paths: readonly string[]): readonly string[] {
   const depth = (folder: string): number => folder.split('/').length;
-  return paths
-    .filter((path) => /(?:^|\/)level\.yaml$/.test(path))
-    .map((path) => path.slice(0, -'level.yaml'.length))
-    .sort((a, b) => depth(a) - depth(b) || (a < b ? -1 : 1));
+  const folders = paths.flatMap((path) => /^(.*\/|)level\.ya?ml$/i.exec(path)?.[1] ?? []);
+  return [...new Set(folders)].sort((a, b) => depth(a) - depth(b) || (a < b ? -1 : 1));
 }
 
 /** Parses the files of a level and the presets that it names. Absent ones stay undefined: the compiler says what is missing. */
@@ -61,18 +59,21 @@ export function parseLevelFiles({ names, read, shown }: LevelFiles): ParsedLevel
   const files = new Map<string, YamlFile>();
   const texts = new Map<string, string>();
   const parse = (key: string, name: string): unknown => {
-    const text = read(name);
+    const actual = findFileName(names, name) ?? name;
+    const text = read(actual);
     if (text === undefined) return undefined;
     if (text.ok) texts.set(name, text.value);
     const kind = key.startsWith('text ') ? 'prose' : 'names';
-    const file = text.ok ? parseYaml(text.value, shown(name), kind) : unreadFile(shown(name), text.error);
+    const file = text.ok ? parseYaml(text.value, shown(actual), kind) : unreadFile(shown(actual), text.error);
     files.set(key, file);
     return file.value;
   };
   const text: Record<string, unknown> = {};
   for (const name of [...names].sort()) {
-    const language = /^text\.([A-Za-z-]+)\.yaml$/.exec(name)?.[1];
-    if (language !== undefined) text[language] = parse(`text ${language}`, name);
+    const language = /^text\.([a-z-]+)\.ya?ml$/i
+      .exec(name)?.[1]
+      ?.replace(/^\w+/, (code) => code.toLowerCase());
+    if (language !== undefined) text[language] = parse(`text ${language}`, `text.${language}.yaml`);
   }
   const level = parse('level', 'level.yaml');
   const presets: Record<string, unknown> = {};

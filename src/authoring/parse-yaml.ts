@@ -11,12 +11,16 @@ export interface YamlFile {
   readonly value: unknown;
   /** What keeps it from being read as it was meant; empty when there is nothing. */
   readonly problems: readonly LevelError[];
+  /** Likely mistakes that do not prevent the file from being used. */
+  readonly warnings: readonly LevelError[];
   /** Where the value at these keys stands; the nearest thing around it when it does not exist. */
   readonly locate: (steps: LevelPath) => Place;
 }
 
 /** More of them at once help nobody. */
 const MOST_PROBLEMS = 10;
+
+const ambiguities: readonly LevelErrorCode[] = ['yaml.comment', 'yaml.thousands', 'yaml.anchor'];
 
 /** A file that could not even be parsed. */
 export function unreadFile(file: string, fault: Omit<YamlFault, 'offset'> & Omit<Place, 'file'>): YamlFile {
@@ -26,6 +30,7 @@ export function unreadFile(file: string, fault: Omit<YamlFault, 'offset'> & Omit
     file,
     value: undefined,
     problems: [{ ...place, path: '', code, params }],
+    warnings: [],
     locate: () => ({ file, line: 1, column: 1 }),
   };
 }
@@ -51,11 +56,15 @@ export function parseYaml(source: string, file: string, kind: YamlKind = 'names'
   const broken = lostLetters(text) ?? syntaxFaults(document, text);
   const { value, faults } =
     broken.length > 0 ? { value: undefined, faults: broken } : readValues(document, text, kind);
-  const problems = faults
-    .slice(0, MOST_PROBLEMS)
-    .map(({ offset, code, params }) => ({ ...placeAt(offset), path: '', code, params }));
+  const isWarning = ({ code }: YamlFault) => kind === 'mixed' && ambiguities.includes(code);
+  const located = (list: readonly YamlFault[]) =>
+    list
+      .slice(0, MOST_PROBLEMS)
+      .map(({ offset, code, params }) => ({ ...placeAt(offset), path: '', code, params }));
+  const problems = located(faults.filter((fault) => !isWarning(fault)));
+  const warnings = located(faults.filter(isWarning));
   const find = finder(document);
-  return { file, value, problems, locate: (steps) => placeAt(find(steps)) };
+  return { file, value, problems, warnings, locate: (steps) => placeAt(find(steps)) };
 }
 
 /** The parser makes an error of each stumble. Their stacks, which nobody reads, would take most of its time and memory. */

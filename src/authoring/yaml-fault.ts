@@ -7,5 +7,8 @@ export interface YamlFault {
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-/** `names`: levels, cases and commands, which the engine compares. `prose`: texts that are shown as they were typed. */
-export type YamlKind = 'names' | 'prose';
+/**
+ * `names`: levels, cases and commands, which the engine compares. `prose`: texts that are shown as they were typed.
+ * `mixed`: lessons, which contain both. Valid YAML that may not mean what its author intended is only a warning there.
+ */
+export type YamlKind = 'names' | 'prose' | 'mixed';

@@ -30,7 +30,7 @@ function commentFault(text: string, end: number, kind: YamlKind): YamlFault | nu
   const [lost, { length } = '', next = ''] = comment.exec(text) ?? [];
   if (lost === undefined) return null;
   const signs = [length > 1, /^\s?$/.test(next)];
-  if (kind === 'names' ? signs.includes(true) : !signs.includes(false)) return null;
+  if (kind !== 'prose' ? signs.includes(true) : !signs.includes(false)) return null;
   return { offset: end + length, code: 'yaml.comment', params: { lost: lost.trim() } };
 }
 

@@ -8,7 +8,7 @@ export const MOST_FILES = 500;
 
 /** Whether a file can belong to a level: what else lies in a folder is left alone. */
 export function isLevelFile(path: string): boolean {
-  return /(?:^|\/)[^/.][^/]*\.yaml$/.test(path) && !/(?:^|\/)(?:__MACOSX|\.[^/]*)\//.test(path);
+  return /(?:^|\/)[^/.][^/]*\.ya?ml$/i.test(path) && !/(?:^|\/)(?:__MACOSX|\.[^/]*)\//.test(path);
 }
 
 /** The YAML files of a zip by their paths. What is too large or too much is refused before it is unpacked. */

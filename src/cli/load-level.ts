@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { compileParsedLevel } from '#authoring';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError, LevelPath, ProvableLevel } from '#levels';
+import { pathIn } from './folders.ts';
 import type { UsageError } from './output.ts';
 import { readLevelFolder } from './yaml-source.ts';
 
@@ -39,7 +40,7 @@ export function loadLevel(idOrFolder: string): Result<ProvableLevel, LoadError> 
   const folder = levelFolder(idOrFolder);
   if (!folder.ok) return err({ kind: 'usage', error: folder.error });
   const parsed = readLevelFolder(folder.value, [
-    join(dirname(folder.value), 'presets'),
+    pathIn(dirname(folder.value), 'presets'),
     join(levelsRoot, 'presets'),
   ]);
   const compiled = compileParsedLevel(parsed);

@@ -1,15 +1,29 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { findFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
-import { type LtiSettings, readLtiSettings } from '#server';
-import { type Output, reportUsage } from './output.ts';
+import { checkShape, LevelErrors } from '#levels';
+import { type LtiSettings, ltiSettingsSchema } from '#server';
+import { namesIn, pathIn, skippedFilesIn } from './folders.ts';
+import { readJsonFile } from './json-source.ts';
+import { type Output, reportLevelErrors } from './output.ts';
+
+const NAME = 'lti.json';
 
 /** Reads `lti.json` in the data folder; null if there is none. On failure, it reports the errors and returns the exit code. */
 export function readLtiFile(folder: string, output: Output): Result<LtiSettings | null, number> {
-  const file = join(folder, 'lti.json');
-  if (!existsSync(file)) return ok(null);
-  const settings = readLtiSettings(readFileSync(file, 'utf8'));
-  if (settings.ok) return settings;
-  const remedy = 'Correct it; docs/lms.md has an example.';
-  return err(reportUsage(output, { message: `${file}: ${settings.error}.`, remedy }));
+  const names = namesIn(folder);
+  if (findFileName(names, NAME) === undefined) {
+    // An unreadable data folder is reported when the database is opened.
+    if (names.length > 0)
+      reportLevelErrors(
+        output,
+        skippedFilesIn(folder, (name) => name === NAME),
+      );
+    return ok(null);
+  }
+  const file = readJsonFile(pathIn(folder, NAME));
+  if (file.problems.length > 0) return err(reportLevelErrors(output, file.problems));
+  reportLevelErrors(output, file.warnings);
+  const errors = new LevelErrors(([, ...path]) => file.locate(path));
+  const settings = checkShape(ltiSettingsSchema, file.value, ['lti'], errors);
+  return settings === null ? err(reportLevelErrors(output, errors.list)) : ok(settings);
 }

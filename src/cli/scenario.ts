@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { isYamlName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import {
@@ -76,7 +77,7 @@ function filesOf(paths: readonly string[]): Result<readonly string[], UsageError
     else
       files.push(
         ...readdirSync(path, { recursive: true, encoding: 'utf8' })
-          .filter(isYaml)
+          .filter((name) => isYamlName(basename(name)))
           .sort()
           .map((name) => join(path, name)),
       );
@@ -84,8 +85,6 @@ function filesOf(paths: readonly string[]): Result<readonly string[], UsageError
   if (files.length > 0) return ok(files);
   return err({ message: 'Which cases?', remedy: 'Write scenario FILE…, with files or folders of YAML.' });
 }
-
-const isYaml = (name: string): boolean => name.endsWith('.yaml');
 
 /** The cases of one YAML file, or all that is wrong with it. */
 export function readCases(path: string): Result<readonly ScenarioCase[], readonly LevelError[]> {

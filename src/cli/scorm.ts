@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import { Command } from 'commander';
 import { zipSync } from 'fflate';
 import { err, ok, type Result } from '#kernel';
 import type { LmsPackage, ScormVersion } from '#lms';
@@ -46,17 +45,6 @@ export function writeScormPackage(name: string, options: ScormOptions, output: O
   writeFileSync(out, bytes);
   output.line(`${out}: SCORM ${version}, ${(bytes.length / 1_000_000).toFixed(1)} MB`);
   return exitCodes.ok;
-}
-
-/** The same, from unparsed arguments. */
-export function makeScormPackage(args: readonly string[], output: Output): number {
-  const command = new Command()
-    .argument('<content>')
-    .option('--version <version>', '', '1.2')
-    .option('--language <code>', '', 'en')
-    .option('--out <file>')
-    .parse(args, { from: 'user' });
-  return writeScormPackage(command.args[0] ?? '', command.opts<ScormOptions>(), output);
 }
 
 function contentCalled(name: string): Result<Content, UsageError> {

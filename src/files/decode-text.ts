@@ -4,7 +4,7 @@ import { err, ok, type Result } from '#kernel';
 export interface TextFault {
   readonly line: number;
   readonly column: number;
-  readonly code: 'file.encoding' | 'file.large' | 'file.deep';
+  readonly code: 'file.encoding' | 'file.large' | 'file.deep' | 'file.unreadable';
   readonly params: Readonly<Record<string, string | number>>;
 }
 

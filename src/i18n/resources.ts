@@ -21,6 +21,7 @@ import type eventReference from './locales/en/event-reference.json';
 import type events from './locales/en/events.json';
 import type exam from './locales/en/exam.json';
 import type handbook from './locales/en/handbook.json';
+import type lesson from './locales/en/lesson.json';
 import type levelsSchema from './locales/en/levels-schema.json';
 import type lms from './locales/en/lms.json';
 import type practice from './locales/en/practice.json';
@@ -58,6 +59,7 @@ export interface Resources {
   reasons: typeof reasons;
   coach: typeof coach;
   class: typeof classTexts;
+  lesson: typeof lesson;
   lms: typeof lms;
   commands: typeof commands;
   'levels-schema': typeof levelsSchema;

@@ -22,6 +22,7 @@ export const partOf = {
   reasons: 'game',
   room: 'game',
   class: 'class',
+  lesson: 'class',
   lms: 'class',
   practice: 'practice',
   exam: 'practice',

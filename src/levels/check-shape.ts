@@ -5,15 +5,17 @@ import { kindsOf } from './level-schema.ts';
 import { meantValue } from './meant-value.ts';
 
 type Issue = z.core.$ZodIssue;
+/** The core types cover schemas from both `zod` and `zod/mini`. */
+type Schema = z.core.$ZodType;
 
 /** Checks a value against a schema; on failure adds one error for each issue and gives null. */
-export function checkShape<S extends z.ZodType>(
+export function checkShape<S extends Schema>(
   schema: S,
   value: unknown,
   base: LevelPath,
   errors: LevelErrors,
 ): z.output<S> | null {
-  const parsed = schema.safeParse(value);
+  const parsed = z.safeParse(schema, value);
   if (parsed.success) return parsed.data;
   const { issues } = parsed.error;
   const misspelt = new Set<string>();
@@ -47,6 +49,7 @@ function addIssue(issue: Issue, value: unknown, base: LevelPath, errors: LevelEr
   }
   if (issue.code === 'invalid_value') addNotOneOf(found, issue.values.map(String), path, errors);
   else if (issue.code === 'invalid_union') addNotOneOf(found, unionKinds(issue.path), path, errors);
+  else if (issue.code === 'custom') errors.add(path, 'value.rule', { rule: issue.message });
   else if (issue.code === 'invalid_format') {
     const meant = meantValue(issue.message, String(found));
     const params = { format: issue.message, found: shown(found) };
@@ -77,7 +80,7 @@ function stepsOf(issue: Issue): readonly (string | number)[] {
 /** Reports keys that nothing knows, and notes which key each of them was probably meant to be. */
 function addUnknownKeys(
   issue: Extract<Issue, { code: 'unrecognized_keys' }>,
-  schema: z.ZodType,
+  schema: Schema,
   value: unknown,
   base: LevelPath,
   errors: LevelErrors,
@@ -109,32 +112,33 @@ function unionKinds(path: readonly PropertyKey[]): readonly string[] {
 }
 
 /** Keys of the object schema at a path, following arrays, records, defaults and unions by the value's own kind. */
-function knownKeys(schema: z.ZodType, path: readonly PropertyKey[], value: unknown): readonly string[] {
-  let current: z.ZodType | undefined = inner(schema, value);
+function knownKeys(schema: Schema, path: readonly PropertyKey[], value: unknown): readonly string[] {
+  let current: Schema | undefined = inner(schema, value);
   let at = value;
   for (const step of path) {
     at = valueAt(at, [step]);
-    if (current instanceof z.ZodObject) current = current.shape[String(step)] as z.ZodType | undefined;
-    else if (current instanceof z.ZodArray) current = current.element as z.ZodType;
-    else if (current instanceof z.ZodRecord) current = current.valueType as z.ZodType;
+    if (current instanceof z.core.$ZodObject) current = current._zod.def.shape[String(step)];
+    else if (current instanceof z.core.$ZodArray) current = current._zod.def.element;
+    else if (current instanceof z.core.$ZodRecord) current = current._zod.def.valueType;
     else return [];
     if (current === undefined) return [];
     current = inner(current, at);
   }
-  return current instanceof z.ZodObject ? Object.keys(current.shape) : [];
+  return current instanceof z.core.$ZodObject ? Object.keys(current._zod.def.shape) : [];
 }
 
 /** The schema without default and optional wrappers; of a union the member whose kind the value has. */
-function inner(schema: z.ZodType, value: unknown): z.ZodType {
-  if (schema instanceof z.ZodDefault || schema instanceof z.ZodOptional) {
-    return inner(schema.unwrap() as z.ZodType, value);
+function inner(schema: Schema, value: unknown): Schema {
+  if (schema instanceof z.core.$ZodDefault || schema instanceof z.core.$ZodOptional) {
+    return inner(schema._zod.def.innerType, value);
   }
-  if (!(schema instanceof z.ZodDiscriminatedUnion)) return schema;
+  if (!(schema instanceof z.core.$ZodDiscriminatedUnion)) return schema;
   const kind = valueAt(value, ['kind']);
-  const member = schema.options.find(
-    (option) => option instanceof z.ZodObject && (option.shape.kind as z.ZodLiteral).value === kind,
+  const member = schema._zod.def.options.find(
+    (option) =>
+      option instanceof z.core.$ZodObject && option._zod.def.shape.kind?._zod.values?.has(kind as string),
   );
-  return (member as z.ZodType | undefined) ?? schema;
+  return member ?? schema;
 }
 
 function typeName(value: unknown): string {

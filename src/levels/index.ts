@@ -37,4 +37,4 @@ export { levelHashOf } from './level-hash.ts';
 export type { WrittenLevel } from './level-schema.ts';
 export { scriptSchema, type WrittenStep } from './script-schema.ts';
 export type { LevelText } from './text-schema.ts';
-export { sizeMb, sizePattern, timeOfDayMs, timeOfDayPattern } from './units.ts';
+export { durationMs, durationPattern, sizeMb, sizePattern, timeOfDayMs, timeOfDayPattern } from './units.ts';

@@ -2,7 +2,7 @@ import type { Stock } from '#exam';
 import type { CompiledLevel } from '#levels';
 import type { ExamSource } from '#server';
 import { type Output, reportLevelErrors } from '../output.ts';
-import { readOwnStock, stockOf } from './own-stock.ts';
+import { readOwnContent, stockOf } from './own-stock.ts';
 import { proveApart } from './prove-apart.ts';
 import { readStock } from './read-stock.ts';
 
@@ -19,11 +19,9 @@ export function examSource(
     return known;
   };
   const own = (): Stock | null => {
-    const read = readOwnStock(builtIn(), folder);
-    if (read.ok) return read.value;
-    // Whoever wrote them sits at this computer.
-    reportLevelErrors(output, read.error);
-    return null;
+    const { stock, errors, skipped } = readOwnContent(builtIn(), folder);
+    reportLevelErrors(output, [...errors, ...skipped]);
+    return stock;
   };
   return {
     exams: () => [...(own()?.exams ?? []), ...builtIn().exams],

@@ -1,14 +1,15 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ok } from '#kernel';
 import type { LevelError } from '#levels';
-import { builtInLevels, levelsRoot } from '../load-level.ts';
+import { builtInLevels, levelsRoot, loadLevel } from '../load-level.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsage } from '../output.ts';
 import { objectiveTable } from './objective-table.ts';
-import { ownItems, ownLevels, ownObjectives } from './own-stock.ts';
+import { ownItems, ownLevels, ownObjectives, readOwnContent } from './own-stock.ts';
 import { type KeyFault, proveItem } from './prove-item.ts';
 import { examRooms, readExams } from './read-exams.ts';
 import { builtInItems, readItems, readObjectives, type WrittenItem } from './read-items.ts';
-import { practiceItem } from './read-stock.ts';
+import { practiceItem, readStock } from './read-stock.ts';
 
 export interface ItemsOptions {
   readonly only?: string;
@@ -17,6 +18,11 @@ export interface ItemsOptions {
 
 /** `items`: proves the keys of all questions, and that the exams can be held; or the keys in the files that are named. Exit 0 proved, 1 a key is wrong, 2 a file is. */
 export function items(files: readonly string[], { only, data }: ItemsOptions, output: Output): number {
+  if (data !== undefined && !existsSync(data))
+    return reportUsage(output, {
+      message: `There is no folder "${data}".`,
+      remedy: "Use --data with the class server's data folder.",
+    });
   const objectives = objectivesWith(data);
   if (!objectives.ok) return reportLevelErrors(output, objectives.error);
   const written: WrittenItem[] = [];
@@ -28,6 +34,10 @@ export function items(files: readonly string[], { only, data }: ItemsOptions, ou
     if (read.ok) written.push(...read.value.filter(({ item }) => only === undefined || item.id === only));
     else wrong.push(...read.error);
   }
+  const isAll = files.length === 0 && only === undefined;
+  if (isAll && data !== undefined && wrong.length === 0) wrong.push(...customErrors(data));
+  // Validating the answer keys is slow, so errors in the files are reported first.
+  if (wrong.length > 0) return reportLevelErrors(output, wrong);
   const faults: KeyFault[] = [];
   for (const { item, locate } of written) {
     const proved = proveItem(item, locate);
@@ -39,7 +49,6 @@ export function items(files: readonly string[], { only, data }: ItemsOptions, ou
       message: `There is no question ${only}.`,
       remedy: 'Write its id after --only.',
     });
-  const isAll = files.length === 0 && only === undefined;
   if (isAll && wrong.length === 0) {
     const exams = readExams({
       objectives: objectives.value,
@@ -64,6 +73,15 @@ export function items(files: readonly string[], { only, data }: ItemsOptions, ou
   }
   output.line(`${written.length} items, ${faults.length} wrong keys.`);
   return faults.length === 0 ? exitCodes.ok : exitCodes.notWon;
+}
+
+function customErrors(folder: string): readonly LevelError[] {
+  const { errors, skipped } = readOwnContent(readStock(), folder);
+  const levelErrors = ownLevels(folder).flatMap((path) => {
+    const level = loadLevel(path);
+    return !level.ok && level.error.kind === 'level' ? level.error.errors : [];
+  });
+  return [...levelErrors, ...errors, ...skipped];
 }
 
 /** What questions can be about, with what a folder adds. */

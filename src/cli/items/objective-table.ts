@@ -1,6 +1,6 @@
-import { join } from 'node:path';
 import type { ExamObjective, Item } from '#exam';
 import type { WrittenLevel } from '#levels';
+import { pathIn } from '../folders.ts';
 import { readYamlFile } from '../yaml-source.ts';
 import { examRoom } from './read-exams.ts';
 
@@ -30,6 +30,6 @@ export function objectiveTable(
 }
 
 function trainedIn(folder: string): readonly string[] {
-  const level = readYamlFile(join(folder, 'level.yaml')).value as Partial<WrittenLevel> | null;
+  const level = readYamlFile(pathIn(folder, 'level.yaml')).value as Partial<WrittenLevel> | null;
   return level?.certification ?? [];
 }

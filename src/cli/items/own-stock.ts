@@ -1,54 +1,94 @@
-import { existsSync, readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import type { Exam, Stock } from '#exam';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Stock } from '#exam';
+import { isYamlName } from '#files';
 import { err, ok, type Result } from '#kernel';
-import type { LevelError } from '#levels';
+import type { LevelError, Place } from '#levels';
+import { customLevelFolders } from '../custom-levels.ts';
+import { namesIn, pathIn, skippedFilesIn, yamlFilesIn } from '../folders.ts';
 import { builtInLevels } from '../load-level.ts';
-import { examRoom, readExams } from './read-exams.ts';
-import { OBJECTIVES, readItems, readObjectives, yamlFilesIn } from './read-items.ts';
+import { readYamlFile } from '../yaml-source.ts';
+import { examFilesIn, examRoom, readExam } from './read-exams.ts';
+import { OBJECTIVES, readItems, readObjectives } from './read-items.ts';
 import { practiceItem } from './read-stock.ts';
 
 type Read<T> = Result<T, readonly LevelError[]>;
 
 /** The questions that a training centre has in the folder of its class server. */
-export const ownItems = (folder: string): readonly string[] => yamlFilesIn(join(folder, 'items'));
+export const ownItems = (folder: string): readonly string[] => yamlFilesIn(pathIn(folder, 'items'));
 
 /** What its exams ask for besides what those of the product do. */
 export function ownObjectives(folder: string): ReturnType<typeof readObjectives> {
-  const exams = join(folder, 'exams');
-  return existsSync(join(exams, OBJECTIVES)) ? readObjectives(exams) : ok([]);
+  const exams = pathIn(folder, 'exams');
+  return existsSync(pathIn(exams, OBJECTIVES)) ? readObjectives(exams) : ok([]);
 }
 
-/**
- * The exams of such a folder, and all that they draw from: its own questions and levels beside those of the product, whose exams
- * never ask for them. What has a name of the product's own is left out.
- */
-export function readOwnStock(builtIn: Stock, folder: string): Read<Stock> {
+interface OwnContent {
+  /** The valid custom exams and everything they draw from. Null if questions or objectives have errors, because any exam might use them. */
+  readonly stock: Stock | null;
+  readonly errors: readonly LevelError[];
+  /** Files and entries that were left out, with the reason for each. */
+  readonly skipped: readonly LevelError[];
+}
+
+/** Reads the custom exams in a data folder. They draw from both custom and built-in questions and levels. */
+export function readOwnContent(builtIn: Stock, folder: string): OwnContent {
+  const skipped = [...skippedFiles(folder)];
   const added = ownObjectives(folder);
-  if (!added.ok) return added;
+  if (!added.ok) return { stock: null, errors: added.error, skipped };
   const objectives = [...builtIn.objectives, ...added.value];
-  const read = ownItems(folder).map((path) => readItems(path, objectives));
-  const wrong = read.flatMap((file) => (file.ok ? [] : file.error));
-  if (wrong.length > 0) return err(wrong);
-  const known = new Set(builtIn.items.map(({ id }) => id));
-  const items = read.flatMap((file) => (file.ok ? file.value.map(practiceItem) : []));
+  const files = ownItems(folder).map((path) => readItems(path, objectives));
+  const errors = files.flatMap((file) => (file.ok ? [] : file.error));
+  if (errors.length > 0) return { stock: null, errors, skipped };
+  const claimItemId = idRegistry(builtIn.items, skipped);
+  const items = files
+    .flatMap((file) => (file.ok ? file.value : []))
+    .filter(({ item, locate }) => claimItemId(item.id, () => locate([])));
   const stock = {
     objectives,
-    items: [...builtIn.items, ...items.filter(({ id }) => !known.has(id))],
+    items: [...builtIn.items, ...items.map(practiceItem)],
     rooms: [...builtIn.rooms, ...ownLevels(folder).flatMap(examRoom)],
   };
-  const exams = readExams(stock, join(folder, 'exams'));
-  if (!exams.ok) return exams;
-  const isNew = ({ id }: Exam) => builtIn.exams.every((exam) => exam.id !== id);
-  return ok({ ...stock, exams: exams.value.filter(isNew) });
+  const claimExamId = idRegistry(builtIn.exams, skipped);
+  const exams = examFilesIn(pathIn(folder, 'exams')).flatMap((path) => {
+    const exam = readExam(path, stock);
+    if (!exam.ok) errors.push(...exam.error);
+    return exam.ok && claimExamId(exam.value.id, () => readYamlFile(path).locate(['id'])) ? [exam.value] : [];
+  });
+  return { stock: { ...stock, exams }, errors, skipped };
+}
+
+/** Like `readOwnContent`, but any error fails the whole folder. */
+export function readOwnStock(builtIn: Stock, folder: string): Read<Stock> {
+  const { stock, errors } = readOwnContent(builtIn, folder);
+  return stock === null || errors.length > 0 ? err(errors) : ok(stock);
+}
+
+/** Returns a function that claims an id. If the id is taken, it adds the reason to `skipped` and returns false. */
+function idRegistry(builtIn: readonly { readonly id: string }[], skipped: LevelError[]) {
+  const taken = new Map<string, LevelError['code']>(builtIn.map(({ id }) => [id, 'name.builtIn']));
+  return (name: string, locate: () => Place): boolean => {
+    const code = taken.get(name);
+    if (code === undefined) taken.set(name, 'name.duplicate');
+    else skipped.push({ ...locate(), path: 'id', code, params: { name } });
+    return code === undefined;
+  };
+}
+
+function skippedFiles(folder: string): readonly LevelError[] {
+  const levels = pathIn(folder, 'levels');
+  const levelFolders = namesIn(levels)
+    .map((name) => join(levels, name))
+    .filter((path) => namesIn(path).length > 0);
+  return [pathIn(folder, 'exams'), pathIn(folder, 'items'), levels, ...levelFolders].flatMap((path) =>
+    skippedFilesIn(path, isYamlName),
+  );
 }
 
 /** The folders of the levels that it has added. */
 export function ownLevels(folder: string): readonly string[] {
-  const levels = join(folder, 'levels');
-  if (!existsSync(levels)) return [];
-  const ids = readdirSync(levels).filter((id) => existsSync(join(levels, id, 'level.yaml')));
-  return ids.filter((id) => !builtInLevels().includes(basename(id))).map((id) => join(levels, id));
+  const builtIn = builtInLevels();
+  return [...customLevelFolders(folder)].flatMap(([id, path]) => (builtIn.includes(id) ? [] : [path]));
 }
 
 /** All that an exam draws from; those of the product know nothing of a folder. */

@@ -1,10 +1,12 @@
 import { basename, join } from 'node:path';
 import { type Exam, type ExamRoom, examSchema, type Stock, studiesOf } from '#exam';
+import { normalFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import { checkShape, type LevelError, LevelErrors, type WrittenLevel } from '#levels';
+import { pathIn, yamlFilesIn } from '../folders.ts';
 import { builtInLevels, levelsRoot } from '../load-level.ts';
 import { readYamlFile } from '../yaml-source.ts';
-import { examsRoot, OBJECTIVES, yamlFilesIn } from './read-items.ts';
+import { examsRoot, OBJECTIVES } from './read-items.ts';
 
 type Read<T> = Result<T, readonly LevelError[]>;
 
@@ -20,19 +22,24 @@ export function examRoom(folder: string): readonly ExamRoom[] {
     coach,
     certification = [],
     course,
-  } = (readYamlFile(join(folder, 'level.yaml')).value ?? {}) as Partial<WrittenLevel>;
+  } = (readYamlFile(pathIn(folder, 'level.yaml')).value ?? {}) as Partial<WrittenLevel>;
   // A task names the level, and the level is found by its folder.
-  return id !== basename(folder) || coach === 'on' || course === undefined
+  return id !== basename(folder) ||
+    coach === 'on' ||
+    typeof course?.minutes !== 'number' ||
+    !Array.isArray(certification)
     ? []
     : [{ level: id, objectives: certification, minutes: course.minutes }];
 }
 
-/** The exams of a folder, or all that is wrong with them; without one those that come with the product. */
-export function readExams(stock: Omit<Stock, 'exams'>, folder = examsRoot): Read<readonly Exam[]> {
+export const examFilesIn = (folder: string): readonly string[] =>
+  yamlFilesIn(folder).filter((path) => normalFileName(basename(path)) !== OBJECTIVES);
+
+/** The built-in exams, or their errors. */
+export function readExams(stock: Omit<Stock, 'exams'>): Read<readonly Exam[]> {
   const exams: Exam[] = [];
   const wrong: LevelError[] = [];
-  for (const path of yamlFilesIn(folder)) {
-    if (basename(path) === OBJECTIVES) continue;
+  for (const path of examFilesIn(examsRoot)) {
     const read = readExam(path, stock);
     if (read.ok) exams.push(read.value);
     else wrong.push(...read.error);
@@ -50,8 +57,11 @@ export function readExam(path: string, { objectives, items, rooms }: Omit<Stock,
   const errors = new LevelErrors(([, ...rest]) => file.locate(rest));
   const exam = checkShape(examSchema, file.value, ['exam'], errors);
   if (exam === null) return err(errors.list);
-  const id = basename(path, '.yaml');
+  const id = basename(normalFileName(path), '.yaml');
   if (exam.id !== id) errors.add(['exam', 'id'], 'name.folder', { id: exam.id, folder: id });
+  if (Object.keys(exam.text).length === 0) errors.add(['exam', 'text'], 'key.missing', { key: 'en' });
+  if (exam.tasks.every((task) => task.items + task.rooms + (task.cases ?? 0) === 0))
+    errors.add(['exam', 'tasks', 0, 'items'], 'value.range', { bound: '≥', limit: 1, found: 0 });
   const known = objectives.map((objective) => objective.id);
   let longest = 0;
   for (const [index, task] of exam.tasks.entries()) {

@@ -1,8 +1,8 @@
-import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type ExamObjective, type Item, itemsSchema, objectivesSchema, type Syllabus } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import { checkShape, type LevelError, LevelErrors, type LevelPath, type Locate } from '#levels';
+import { pathIn, yamlFilesIn } from '../folders.ts';
 import { levelsRoot } from '../load-level.ts';
 import { readYamlFile } from '../yaml-source.ts';
 
@@ -23,15 +23,6 @@ export interface WrittenItem {
 
 type Read<T> = Result<T, readonly LevelError[]>;
 
-/** The files of a folder that are in YAML. */
-export function yamlFilesIn(folder: string): readonly string[] {
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder)
-    .filter((name) => name.endsWith('.yaml'))
-    .sort()
-    .map((name) => join(folder, name));
-}
-
 /** The files that come with the product. */
 export const builtInItems = (): readonly string[] => yamlFilesIn(join(root, 'items'));
 
@@ -43,7 +34,7 @@ export function readObjectives(folder = examsRoot): Read<readonly ExamObjective[
 
 /** The same, and what they ask for beyond the product. */
 export function readSyllabus(folder = examsRoot): Read<Syllabus> {
-  const file = readYamlFile(join(folder, OBJECTIVES));
+  const file = readYamlFile(pathIn(folder, OBJECTIVES));
   if (file.problems.length > 0) return err(file.problems);
   const errors = new LevelErrors(([, ...path]) => file.locate(path));
   const shape = checkShape(objectivesSchema, file.value, ['objectives'], errors);

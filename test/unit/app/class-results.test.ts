@@ -6,6 +6,7 @@ import { plannedIn } from '../../../src/app/class/trainer/level-of-lesson.ts';
 import { byNeed } from '../../../src/app/class/trainer/needs.ts';
 import { readLesson } from '../../../src/app/class/trainer/read-lesson.ts';
 import { cellOf } from '../../../src/app/class/trainer/results.ts';
+import { levelOne } from '../../levels/support.ts';
 
 it.each([
   ['=1+1', `"'=1+1"`],
@@ -50,17 +51,18 @@ it('whoever needs help first stands on top', () => {
   ]);
 });
 
-it('the orders of a class are a lesson that another class can take over', () => {
+it('the orders of a class are a lesson that another class can take over', async () => {
   const strike = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
   const orders = [
     { n: 1, id: 'a', to: 'all', at: 600_000, given: 5000, do: strike },
     { n: 2, id: 'b', to: 'all', at: null, given: 125_000, say: 'Look: "there", {here}' },
     { n: 3, id: 'c', to: 'all', at: null, given: 126_000, pace: 'paused' },
   ] as const;
-  const read = readLesson(new TextEncoder().encode(lessonOf(orders, 5000)));
+  const read = await readLesson(new File([lessonOf(orders, 5000)], 'lesson.yaml'), levelOne());
   expect(read).toEqual({
-    ok: true,
-    value: [
+    errors: [],
+    warnings: [],
+    orders: [
       { to: 'all', at: 600_000, do: strike },
       { to: 'all', at: 120_000, say: 'Look: "there", {here}' },
     ],
@@ -71,8 +73,11 @@ it.each([
   ['- minute: 3\n  say: a\n- minute: x\n  say: b', 3],
   ['- { minute: 1, fault: powr, target: { kind: node, node: A } }', 1],
   ['- minute: 1\n say: [', 2],
-])('a lesson that is none says in which line: %j', (text, line) => {
-  expect(readLesson(new TextEncoder().encode(text))).toMatchObject({ ok: false, error: { line } });
+])('a lesson that is none says in which line: %j', async (text, line) => {
+  expect(await readLesson(new File([text], 'lesson.yaml'), levelOne())).toMatchObject({
+    orders: [],
+    errors: [{ line }],
+  });
 });
 
 it('what failed in a lesson is planned in the level that is made of it', () => {

@@ -1,7 +1,9 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text as readAll } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createSession, runScript } from '#session';
@@ -54,9 +56,17 @@ describe('play', { timeout: 180_000 }, () => {
   });
 
   it('ends quietly when its reader has seen enough', async () => {
-    const line = 'npm run -s sim -- play 01-first-cluster --solution | head -n 1';
-    const { stdout, stderr } = spawnSync('sh', ['-c', line], { encoding: 'utf8' });
-    expect([stdout.split('\n').length, stderr]).toEqual([2, '']);
+    const child = spawn(process.execPath, [
+      '--import',
+      'tsx',
+      'src/cli/main.ts',
+      'play',
+      '01-first-cluster',
+      '--solution',
+    ]);
+    child.stdout.destroy();
+    const [errors, [code]] = await Promise.all([readAll(child.stderr), once(child, 'exit')]);
+    expect([code, errors]).toEqual([0, '']);
   });
 
   it('gives 1 when the level is not won', async () => {

@@ -14,9 +14,9 @@ export function stepsOf(orders: readonly Order[], created: number): readonly Les
   return orders.flatMap(({ n, at, given, do: command, say }): readonly LessonStep[] => {
     if (withdrawn.has(n)) return [];
     const minute = Math.max(0, Math.round(((at ?? given - created) / MS_PER_MINUTE) * 100) / 100);
-    if (say !== undefined) return [{ minute, say }];
-    if (command?.type !== 'injectFault') return [];
-    return [{ minute, fault: command.fault, target: command.target }];
+    const messages = say === undefined ? [] : [{ minute, say }];
+    if (command?.type !== 'injectFault') return messages;
+    return [...messages, { minute, fault: command.fault, target: command.target }];
   });
 }
 

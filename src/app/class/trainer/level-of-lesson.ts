@@ -1,4 +1,5 @@
 import { editYaml, parseYaml } from '#authoring';
+import type { FaultTarget } from '#domain';
 import { bytesOf, checkLevel, ownLevelOf } from '../../own/compile-own.ts';
 import { createLevel } from '../../own/create-level.ts';
 import { readOwnLevel, writeOwnLevel } from '../../own/level-store.ts';
@@ -7,6 +8,12 @@ import type { LessonStep } from './lesson-file.ts';
 
 const FILE = 'level.yaml';
 
+/** A level file gives a duration with a unit, where the engine uses milliseconds. */
+function levelTarget(target: FaultTarget) {
+  if (target.kind !== 'evs' || target.takesMs === undefined) return target;
+  return { kind: target.kind, evs: target.evs, takes: `${target.takesMs}ms` };
+}
+
 /** A lesson's faults as a level plans them: each at its own second, on every seed. */
 export function plannedIn(level: string, steps: readonly LessonStep[]): string {
   const { faults } = (parseYaml(level, FILE).value ?? {}) as { readonly faults?: unknown };
@@ -14,7 +21,9 @@ export function plannedIn(level: string, steps: readonly LessonStep[]): string {
   const planned = steps.flatMap((step, index) => {
     if (!('fault' in step)) return [];
     const at = `${Math.round(step.minute * 60)}s`;
-    return [{ id: `lesson-${index + 1}`, kind: step.fault, target: step.target, delay: [at, at] }];
+    return [
+      { id: `lesson-${index + 1}`, kind: step.fault, target: levelTarget(step.target), delay: [at, at] },
+    ];
   });
   return editYaml(level, ['faults'], [...before, ...planned]);
 }

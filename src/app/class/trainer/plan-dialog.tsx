@@ -10,33 +10,50 @@ import { downloadText } from '../../shell/download.ts';
 import type { Refused } from '../ask-server.ts';
 import { errorText } from '../error-text.ts';
 import { lessonOf, stepsOf } from './lesson-file.ts';
+import { LessonProblems } from './lesson-problems.tsx';
 import { orderText, whenText } from './order-words.ts';
+import type { Lesson } from './read-lesson.ts';
+import { classLevel } from './seat-runs.ts';
+import { useTrainerLink } from './trainer-link.ts';
 import type { ClassNow } from './use-class.ts';
+
+type GiveOrders = (bodies: readonly Omit<OrderBody, 'id'>[]) => Promise<Refused | null>;
+
+/** Sends orders and lessons to the class, and tracks the outcome of the latest attempt. */
+function usePlanActions(now: ClassNow, onGive: GiveOrders) {
+  const { t } = useTranslation('class');
+  const ask = useTrainerLink();
+  const [outcome, setOutcome] = useState<{ problem?: string; done?: string; rejected?: Lesson }>({});
+  const give = async (bodies: Lesson['orders'], done: string) => {
+    setOutcome({});
+    const refused = await onGive(bodies);
+    setOutcome(refused === null ? { done } : { problem: errorText(refused, t) });
+  };
+  const load = ({ orders }: Lesson) => give(orders, t('plan.loaded', { count: orders.length }));
+  const take = async (file: File) => {
+    setOutcome({});
+    const level = await classLevel(ask, now.class.settings.levelHash);
+    if (level === null) return setOutcome({ problem: anyText('lesson:noLevel') });
+    const { readLesson } = await import('./read-lesson.ts');
+    const lesson = await readLesson(file, level);
+    if (lesson.errors.length + lesson.warnings.length > 0) setOutcome({ rejected: lesson });
+    else await load(lesson);
+  };
+  return { ...outcome, give, load, take };
+}
 
 /** All orders of a class, how many desks have each, and the way to make a lesson of them or to take one over. */
 export function PlanDialog(props: {
   readonly now: ClassNow;
   readonly orders: readonly Order[];
-  readonly onGive: (bodies: readonly Omit<OrderBody, 'id'>[]) => Promise<Refused | null>;
+  readonly onGive: GiveOrders;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
   const { now, orders } = props;
   const file = useRef<HTMLInputElement>(null);
-  const [problem, setProblem] = useState('');
-  const [done, setDone] = useState('');
-  const take = async (chosen: File) => {
-    const { readLesson } = await import('./read-lesson.ts');
-    const read = readLesson(new Uint8Array(await chosen.arrayBuffer()));
-    setDone('');
-    if (!read.ok) return setProblem(t('plan.bad', { file: chosen.name, ...read.error }));
-    await give(read.value, t('plan.loaded', { count: read.value.length }));
-  };
-  const give = async (bodies: readonly Omit<OrderBody, 'id'>[], whatIsDone: string) => {
-    const refused = await props.onGive(bodies);
-    setProblem(refused === null ? '' : errorText(refused, t));
-    setDone(refused === null ? whatIsDone : '');
-  };
+  const chooser = useRef<HTMLButtonElement>(null);
+  const { problem, done, rejected, give, load, take } = usePlanActions(now, props.onGive);
   return (
     <ModalDialog title={t('plan.title')} onClose={props.onClose} size="wide">
       {orders.length === 0 ? (
@@ -52,7 +69,16 @@ export function PlanDialog(props: {
           }
         />
       )}
-      {problem !== '' && (
+      {rejected !== undefined && (
+        <LessonProblems
+          lesson={rejected}
+          onLoad={() => {
+            chooser.current?.focus();
+            void load(rejected);
+          }}
+        />
+      )}
+      {problem !== undefined && (
         <p className="app-notice" data-kind="error" role="alert">
           {problem}
         </p>
@@ -71,7 +97,7 @@ export function PlanDialog(props: {
             if (chosen !== undefined) void take(chosen);
           }}
         />
-        <button type="button" className="app-button" onClick={() => file.current?.click()}>
+        <button ref={chooser} type="button" className="app-button" onClick={() => file.current?.click()}>
           {t('plan.load')}
         </button>
         {orders.length > 0 && <Saving now={now} orders={orders} />}

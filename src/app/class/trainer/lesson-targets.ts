@@ -1,0 +1,109 @@
+import { type FaultOnTarget, type FaultTarget, faultSpecs, type World } from '#domain';
+import { nearest } from '#kernel';
+import type { CompiledLevel, LevelErrors, LevelPath } from '#levels';
+import { createSession, dealLevel, runScript } from '#session';
+
+export interface LessonReport {
+  readonly errors: LevelErrors;
+  readonly warnings: LevelErrors;
+}
+
+/** The fields of a target that hold a name. */
+const nameFields = ['node', 'device', 'port', 'letter', 'group', 'resource', 'network', 'evs'] as const;
+type NameField = (typeof nameFields)[number];
+
+/** Seeds that are searched for the level's variants. Only a seed with a new variant is played. */
+const MAX_SEEDS = 100;
+const MAX_LISTED = 12;
+
+/** Checks fault targets against what a level contains at the start, and after its solution, in any variant. */
+export class TargetChecker {
+  readonly #level: CompiledLevel;
+  readonly #report: LessonReport;
+  readonly #worlds: World[] = [];
+  readonly #remaining: Iterator<World>;
+
+  constructor(level: CompiledLevel, report: LessonReport) {
+    this.#level = level;
+    this.#report = report;
+    this.#remaining = worldsOf(level);
+  }
+
+  /** Reports any problems, and returns the target with its names spelled as in the level. */
+  check({ fault, target }: FaultOnTarget, path: LevelPath): FaultTarget {
+    const { errors } = this.#report;
+    const { hits, needs = [] } = faultSpecs[fault];
+    if (!hits.includes(target.kind)) {
+      errors.add(path, 'fault.target', { kind: fault, target: target.kind, allowed: hits.join(', ') });
+      return target;
+    }
+    for (const key of needs) if (!(key in target)) errors.add(path, 'key.missing', { key });
+    const resolved: Record<string, unknown> = { ...target };
+    for (const field of nameFields) {
+      const name = resolved[field];
+      if (typeof name === 'string') resolved[field] = this.#resolve(field, name, [...path, field]);
+    }
+    if (target.kind === 'network' && target.between !== undefined)
+      resolved['between'] = target.between.map((names, side) =>
+        names.map((name, index) => this.#resolve('node', name, [...path, 'between', side, index])),
+      );
+    return resolved as FaultTarget;
+  }
+
+  #resolve(field: NameField, name: string, path: LevelPath): string {
+    const isOpen = canTraineeName(this.#level, field);
+    const known = new Set<string>();
+    for (const world of this.#eachWorld()) {
+      const names = namesIn(world, field);
+      const match = names.find((candidate) => candidate.toLowerCase() === name.toLowerCase());
+      if (match !== undefined) return match;
+      for (const candidate of names) known.add(candidate);
+      if (!isOpen) break;
+    }
+    const report = isOpen ? this.#report.warnings : this.#report.errors;
+    const shown = name.slice(0, 80);
+    const meant = known.size > MAX_LISTED ? nearest(shown, [...known]) : null;
+    report.add(path, 'name.notInLevel', {
+      name: shown,
+      known: meant ?? ([...known].slice(0, MAX_LISTED).join(', ') || '–'),
+    });
+    return name;
+  }
+
+  /** Simulates only as far as the caller iterates. Most names are in the first world. */
+  *#eachWorld(): Generator<World> {
+    yield* this.#worlds;
+    for (let next = this.#remaining.next(); next.done !== true; next = this.#remaining.next()) {
+      this.#worlds.push(next.value);
+      yield next.value;
+    }
+  }
+}
+
+/** Whether a trainee can introduce a name that the level does not have. Windows Setup asks for a computer name. */
+function canTraineeName({ setup }: CompiledLevel, field: NameField): boolean {
+  if (field === 'node') return (setup.windowsCds ?? []).length > 0;
+  return field === 'device' || field === 'port' ? setup.shelf !== undefined : true;
+}
+
+function* worldsOf(level: CompiledLevel): Generator<World> {
+  const unseen = new Set(level.twists?.flatMap(({ from }) => from.map(({ id }) => id)));
+  for (let seed = 1; seed === 1 || (unseen.size > 0 && seed <= MAX_SEEDS); seed++) {
+    const { drawn = [] } = dealLevel(level, seed);
+    if (seed > 1 && !drawn.some((id) => unseen.has(id))) continue;
+    for (const id of drawn) unseen.delete(id);
+    const session = createSession({ level, seed });
+    yield session.frame().world;
+    runScript(session, session.level.reference, level.setup.deadlineMs);
+    yield session.frame().world;
+  }
+}
+
+function namesIn({ entities }: World, field: NameField): readonly string[] {
+  if (field === 'port') return Object.keys(entities.port);
+  if (field === 'letter') return Object.values(entities.disk).flatMap(({ volume }) => volume?.letter || []);
+  // A renamed computer can still be targeted by its original name, which is part of its id.
+  if (field === 'node')
+    return Object.values(entities.node).flatMap(({ id, name }) => [id.slice('node:'.length), name]);
+  return Object.values<{ readonly name: string }>(entities[field]).map(({ name }) => name);
+}

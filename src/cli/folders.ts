@@ -1,0 +1,44 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { findFileName, isYamlName, normalFileName } from '#files';
+import { err, ok, type Result } from '#kernel';
+import type { LevelError } from '#levels';
+import { fileError } from './text-file.ts';
+
+/** A folder that does not exist is empty. */
+function listFolder(folder: string): Result<readonly string[], LevelError> {
+  try {
+    return ok(readdirSync(folder).sort());
+  } catch (error) {
+    const { code = '' } = error as NodeJS.ErrnoException;
+    return code === 'ENOENT' ? ok([]) : err(fileError(folder, 'file.unreadable', { detail: code }));
+  }
+}
+
+/** The sorted entries of a folder. If it cannot be read, there are none, and `skippedFilesIn` says why. */
+export function namesIn(folder: string): readonly string[] {
+  const names = listFolder(folder);
+  return names.ok ? names.value : [];
+}
+
+/** Like `join`, but uses the spelling that the entry has on disk, so a folder copied from Windows works on Linux. */
+export const pathIn = (folder: string, name: string): string =>
+  join(folder, findFileName(namesIn(folder), name) ?? name);
+
+/** Files named `.yaml` come first, so they take precedence over a copy with another extension. */
+export const yamlFilesIn = (folder: string): readonly string[] =>
+  namesIn(folder)
+    .filter(isYamlName)
+    .sort((a, b) => Number(b.endsWith('.yaml')) - Number(a.endsWith('.yaml')))
+    .map((name) => join(folder, name));
+
+/** Explains why files would go unnoticed: the folder is unreadable, or an editor has appended `.txt` to a wanted name. */
+export function skippedFilesIn(folder: string, isWanted: (name: string) => boolean): readonly LevelError[] {
+  const names = listFolder(folder);
+  if (!names.ok) return [names.error];
+  return names.value.flatMap((name) => {
+    const meant = name.replace(/\.txt$/i, '');
+    const isSkipped = isWanted(normalFileName(meant)) && findFileName(names.value, meant) === undefined;
+    return isSkipped ? [fileError(join(folder, name), 'file.extension', { meant })] : [];
+  });
+}

@@ -1,0 +1,46 @@
+import { parseYaml, unreadFile, type YamlFile } from '#authoring';
+import { yamlLimits } from '#files';
+import { readJsonText, shownPath } from './text-file.ts';
+
+/** Reads a JSON file that people edit, with the limits of a level file. JSON is a subset of YAML, so that parser locates its values. */
+export function readJsonFile(path: string): YamlFile {
+  const file = shownPath(path);
+  const read = readJsonText(path, yamlLimits);
+  if (!read.ok) return unreadFile(file, read.error);
+  // Text copied from a web page is often indented with no-break spaces.
+  const text = read.value.replaceAll('\u00a0', ' ').replace(/\r\n?/g, '\n');
+  const parsed = parseYaml(text.replaceAll('\t', ' '), file);
+  const message = syntaxError(text);
+  if (message === null) {
+    const warnings = parsed.problems.filter(({ code }) => code === 'yaml.duplicate');
+    return { ...parsed, value: JSON.parse(text), problems: [], warnings };
+  }
+  if (parsed.problems.some(({ code }) => ['file.empty', 'file.character', 'yaml.fence'].includes(code)))
+    return parsed;
+  const lines = text.slice(0, errorOffset(text, message)).split('\n');
+  const detail = message.replace(/(?: in JSON)? at position \d+.*|, (?:\.\.\.)?".*/s, '');
+  const column = (lines.at(-1)?.length ?? 0) + 1;
+  return unreadFile(file, { line: lines.length, column, code: 'file.json', params: { detail } });
+}
+
+function syntaxError(text: string): string | null {
+  try {
+    JSON.parse(text);
+    return null;
+  } catch (error) {
+    return (error as SyntaxError).message;
+  }
+}
+
+/** Node gives no position for an unexpected token. In that case, the shortest prefix with that error ends at the token. */
+function errorOffset(text: string, message: string): number {
+  const position = / at position (\d+)/.exec(message)?.[1];
+  if (position !== undefined) return Number(position);
+  let [low, high] = [0, text.length];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (syntaxError(text.slice(0, middle + 1))?.startsWith('Unexpected token')) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
