@@ -1,5 +1,5 @@
 import { hashOf } from '#kernel';
-import type { FirstSaveFile, SaveFile } from '#session';
+import { type FirstSaveFile, isReplayable, type RecordedRun, recordRun, type SaveFile } from '#session';
 
 /** Who gives nearly every command. */
 const USUAL_ACTOR = 'trainee:1';
@@ -14,19 +14,29 @@ export type ShortRun = readonly [
   hash: string,
   takenBack: number,
   log: readonly (readonly [after: number, command: unknown, actor?: string])[],
+  /** The segments played under earlier rules. */
+  earlier?: RecordedRun['earlier'],
 ];
 
-/** A run without what can be worked out again; null for one that began under older rules and has their world as its start. */
+/** Reduces a save to what a replay needs. Returns null if its log does not reach back to the start of the level. */
 export function shortRun(save: SaveFile): ShortRun | null {
-  if (save.base !== null) return null;
+  // An imported progress file can contain saves in the first format.
+  if (save.version !== 2 || !isReplayable(save)) return null;
+  const { entries, simVersion, now, hash, earlier } = recordRun(save);
   let before = 0;
-  const log = save.log.map(({ at, actor, command }) => {
+  const log = entries.map(({ at, actor, command }) => {
     const after = at - before;
     before = at;
     return actor === USUAL_ACTOR ? ([after, command] as const) : ([after, command, actor] as const);
   });
-  const { levelId, levelHash, simVersion, seed, at, hash, takenBack = 0 } = save;
-  return [levelId, levelHash, simVersion, seed, at, hash, takenBack, log];
+  const { levelId, levelHash, seed, takenBack = 0 } = save;
+  const short = [levelId, levelHash, simVersion, seed, now, hash ?? save.hash, takenBack, log] as const;
+  return earlier === undefined ? short : [...short, earlier];
+}
+
+export function recordedRunOf(short: ShortRun): RecordedRun {
+  const { simVersion, log, at, hash } = saveOf(short);
+  return { simVersion, entries: log, now: at, hash, earlier: short[8] };
 }
 
 /** The run as a save of the first kind, which every release lives through. It is not trusted: opening it says what is wrong. */

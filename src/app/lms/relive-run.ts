@@ -1,15 +1,21 @@
 import { loadLevel } from 'virtual:levels';
-import { type ShortRun, saveOf } from '#lms';
-import { openAnySave } from '#released';
+import { mayGive } from '#domain';
+import { recordedRunOf, type ShortRun } from '#lms';
+import { findPlayedLevel, replayRun } from '#released';
 import { restoreSession, type SaveFile } from '#session';
 
-/** Lives through a run that came from the learning platform; null when it was played with a game that goes otherwise. */
+/** Replays a run from suspend data with the level and rules that it was played with. Returns null if that fails. */
 export async function reliveRun(short: ShortRun): Promise<SaveFile | null> {
-  const [levelId, , , seed, , , takenBack] = short;
-  const level = await loadLevel(levelId).catch(() => null);
-  const opened = level === null ? null : await openAnySave(saveOf(short), () => level);
-  if (level === null || opened?.ok !== true) return null;
-  const session = opened.value;
-  if (takenBack === 0) return session.save();
-  return restoreSession(level, seed, session.log(), session.frame().world.now, { takenBack }).save();
+  const [levelId, levelHash, , seed, , , takenBack] = short;
+  const run = recordedRunOf(short);
+  if (!run.entries.every(({ actor, command }) => mayGive(actor, command.type))) return null;
+  const current = await loadLevel(levelId).catch(() => null);
+  const level = await findPlayedLevel(current, { levelId, levelHash, seed });
+  if (level === null) return null;
+  const replayed = await replayRun(level, seed, run);
+  if (!replayed.ok) return null;
+  const save = replayed.value.save();
+  if (takenBack === 0) return save;
+  const { log, world, base, report } = save;
+  return restoreSession(level, seed, log, world.now, { base, report, takenBack }).save();
 }

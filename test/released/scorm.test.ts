@@ -1,0 +1,124 @@
+import { loadLevel } from 'virtual:levels';
+import { afterEach, expect, it, vi } from 'vitest';
+import type { Command } from '#domain';
+import { ms } from '#kernel';
+import type { ScormVersion } from '#lms';
+import { openAnySave } from '#released';
+import { fullLog, runScript, type Session } from '#session';
+import type { ExamRecord } from '../../src/app/exam/exam-record.ts';
+import { lmsNews } from '../../src/app/lms/lms-news.ts';
+import type { Keeper } from '../../src/app/store/keeper.ts';
+import type { RunRecord } from '../../src/app/store/runs.ts';
+import { Computer, type Content } from '../support/lms/computer.ts';
+import { MoodleActivity } from '../support/lms/moodle-activity.ts';
+import { jsonFixture } from './fixtures.ts';
+
+interface FixtureRun {
+  readonly at: number;
+  readonly commands: number;
+  readonly outcome: string;
+  /** The rest of the solution. */
+  readonly remaining: readonly { readonly at: number; readonly command: Command }[];
+  readonly final: { readonly medal: string; readonly lostUserMs: number };
+}
+
+/** What release 8a3d0fce stored in the LMS and in the browser, with the results that it computed. */
+interface Fixture {
+  readonly version: ScormVersion;
+  readonly content: Content;
+  readonly stored: MoodleActivity['stored'];
+  readonly result: MoodleActivity['result'];
+  readonly runs: Readonly<Record<string, FixtureRun>>;
+  readonly exam?: { readonly record: ExamRecord; readonly points: number };
+  readonly browser?: Readonly<Record<string, unknown>>;
+}
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+function load(name: string) {
+  const fixture = jsonFixture<Fixture>(`10/scorm/${name}.json`);
+  const activity = Object.assign(new MoodleActivity(fixture.version), { stored: fixture.stored });
+  const open = (computer = new Computer()) => computer.open(activity, fixture.content, { mode: 'normal' });
+  const openOnOriginalComputer = async () => {
+    const computer = new Computer();
+    for (const [key, value] of Object.entries(fixture.browser ?? {}))
+      await computer.storage.write(key, value);
+    return open(computer);
+  };
+  return { ...fixture, activity, open, openOnOriginalComputer };
+}
+
+async function resume(store: Keeper, key: string): Promise<Session> {
+  expect(lmsNews.get()).toMatchObject({ isForeign: false, isLong: false });
+  const { save, levelId } = (await store.read(key)) as RunRecord;
+  const level = await loadLevel(levelId);
+  const opened = await openAnySave(save, () => level);
+  return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
+}
+
+it.each(['level-running', 'level-won', 'level-lost', 'course', 'exam-running', 'exam-passed'])(
+  '%s keeps its grade and results, also after this release has rewritten the suspend data',
+  async (name) => {
+    const { open, activity, result, runs, exam, content } = load(name);
+    await (await open()).write('settings', { language: 'de' });
+    const store = await open();
+    expect(activity.result).toEqual(result);
+    expect(await store.read(`exam:${content.exam}`)).toEqual(exam?.record);
+    for (const [key, { at, commands, outcome, final }] of Object.entries(runs)) {
+      const session = await resume(store, key);
+      const { now, goal } = session.frame().world;
+      expect([now, fullLog(session).length, goal.outcome]).toEqual([at, commands, outcome]);
+      if (outcome !== 'running') expect(session.report()).toMatchObject(final);
+    }
+  },
+);
+
+it.each(['level-running', 'course', 'exam-running'])(
+  '%s continues, moves to another computer and earns its original medal',
+  async (name) => {
+    const { open, openOnOriginalComputer, runs } = load(name);
+    for (const [key, { outcome, remaining, final }] of Object.entries(runs)) {
+      if (outcome !== 'running') continue;
+      const store = await openOnOriginalComputer();
+      const session = await resume(store, key);
+      for (const { at, command } of remaining) {
+        session.advanceTo(ms(at));
+        session.submit(command);
+      }
+      await store.update(key, (run) => ({
+        ...(run as RunRecord),
+        save: { ...session.save(), takenBack: 2 },
+      }));
+      const moved = await resume(await open(), key);
+      expect([moved.hash(), moved.takenBack()]).toEqual([session.hash(), 2]);
+      runScript(moved, [], moved.level.setup.deadlineMs + 1);
+      expect(moved.report().medal).toBe(final.medal);
+    }
+  },
+);
+
+it.each(['level-running', 'exam-passed'])('the browser store of %s opens whole', async (name) => {
+  const { openOnOriginalComputer, browser = {}, stored, activity, result } = load(name);
+  // The LMS missed everything after the first commit.
+  stored['cmi.suspend_data'] = stored['cmi.suspend_data']?.split('.')[0] ?? '';
+  stored['cmi.core.score.raw'] = '0';
+  const store = await openOnOriginalComputer();
+  const entries = Object.entries(browser).filter(([key]) => !key.endsWith(':lms'));
+  expect(entries).not.toEqual([]);
+  for (const [key, value] of entries)
+    expect(await store.read(key.split(':').slice(3).join(':'))).toEqual(value);
+  expect(activity.result).toEqual(result);
+});
+
+it.each(['', 'other'])(
+  'a released browser store gives no score to an attempt with suspend data %j',
+  async (data) => {
+    const { openOnOriginalComputer, activity } = load('exam-passed');
+    activity.stored = { 'cmi.suspend_data': data };
+    await (await openOnOriginalComputer()).write('settings', {});
+    expect(activity.result).toEqual({ score: undefined, status: 'incomplete' });
+  },
+);
