@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, inject, it } from 'vitest';
+import { afterAll, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
 import { launch, newPage, pageProblems } from '../support/browser.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
@@ -84,4 +84,44 @@ it('a launch that leads nowhere ends at a page that says why', async () => {
   await page.goto(`${server.url}/#/class?problem=wrongDeployment`);
   await page.getByText('a deployment that the class server does not know').waitFor();
   expect(await lookAt(page, 'no launch')).toEqual([]);
+});
+
+it('a launch works in a frame that has neither cookies nor session storage', async () => {
+  const page = await newPage(browser);
+  await page.addInitScript(`if (location.pathname.startsWith('/lti/'))
+    Object.defineProperty(window, 'sessionStorage', { get() { throw new DOMException('', 'SecurityError'); } });`);
+  await page.goto(`${platform.url.replace('127.0.0.1', HOST)}/course`);
+  await page.frameLocator('iframe').getByRole('button', { name: 'Menu' }).waitFor();
+  expect(await page.context().cookies()).toEqual([]);
+  expect(await page.frames()[1]?.evaluate('window.name')).toBe('');
+  await page.context().close();
+});
+
+it('a launch cannot be completed in a different browser', async () => {
+  const page = await newPage(browser);
+  await page.goto((await platform.logIn()).headers.get('location') ?? '');
+  await page.getByText('This launch was not started in this browser.').waitFor();
+  await page.context().close();
+});
+
+it('a teacher sees the missing grade column, can preview the level and still needs the password', async () => {
+  const claims = {
+    sub: 'teacher',
+    'https://purl.imsglobal.org/spec/lti/claim/roles': ['Instructor'],
+    'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': undefined,
+  };
+  platform.browserLaunch = { claims };
+  onTestFinished(() => {
+    platform.browserLaunch = {};
+  });
+  const page = await newPage(browser);
+  await page.goto(`${server.url}/lti/login?${new URLSearchParams({ iss: platform.url, login_hint: 't' })}`);
+  await page.getByText('This link has no grade column').waitFor();
+  expect(await lookAt(page, 'instructor launch')).toEqual([]);
+  const signIn = page.context().waitForEvent('page');
+  await page.getByRole('link', { name: 'Sign in as instructor' }).press('Enter');
+  await (await signIn).getByLabel('Password').waitFor();
+  await page.getByRole('link', { name: 'Preview level' }).press('Enter');
+  await page.getByRole('button', { name: 'Enter the room' }).waitFor();
+  await page.context().close();
 });

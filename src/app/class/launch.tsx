@@ -1,4 +1,5 @@
-import { useEffect } from 'react';
+import { levelIndex } from 'virtual:levels';
+import { type ReactNode, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
@@ -9,8 +10,17 @@ import { takeLaunched } from './open-seat.ts';
 
 const problems = [
   ...['old', 'malformed', 'unknownPlatform', 'wrongAudience', 'wrongDeployment'],
-  ...['wrongKey', 'platformAway', 'noLearner', 'noLevel'],
+  ...['wrongBrowser', 'wrongKey', 'platformAway', 'noLearner', 'noLevel'],
 ] as const;
+
+/** The page for the outcome of an LTI launch, or null if the address does not come from one. */
+export function launchPage(pin: string | null): ReactNode {
+  const query = new URLSearchParams(location.hash.split('?')[1]);
+  const [token, problem] = [query.get('seat'), query.get('problem')];
+  if (problem !== null) return <NoLaunch problem={problem} />;
+  if (query.has('instructor')) return <InstructorLaunch query={query} />;
+  return pin !== null && token !== null ? <Arrival pin={pin} token={token} /> : null;
+}
 
 /** The way in from a learning platform: the token goes into the browser's store and out of the address, which people copy. */
 export function Arrival({ pin, token }: { readonly pin: string; readonly token: string }) {
@@ -23,7 +33,7 @@ export function Arrival({ pin, token }: { readonly pin: string; readonly token: 
 
 /** Says why a learning platform's launch leads nowhere, and who can do something about it. */
 export function NoLaunch({ problem }: { readonly problem: string }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation('lms');
   const known = problems.find((one) => one === problem) ?? 'malformed';
   return (
     <NoticePage
@@ -31,11 +41,50 @@ export function NoLaunch({ problem }: { readonly problem: string }) {
       title={t('launch.title')}
       actions={
         <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-          {t('over.course')}
+          {t('launch.course')}
         </a>
       }
     >
       <p>{t(`launch.${known}`)}</p>
+    </NoticePage>
+  );
+}
+
+const gradeProblems = ['noColumn', 'gradeHost', 'noToken'] as const;
+
+/** The page for a teacher who opens an LTI link. It grants no access: the instructor console has its own sign-in. */
+function InstructorLaunch({ query }: { readonly query: URLSearchParams }) {
+  const { t } = useTranslation('lms');
+  const level = levelIndex.find(({ id }) => id === query.get('level'));
+  const problem = gradeProblems.find((one) => one === query.get('grades'));
+  const detail = query.get('detail');
+  const signIn = hrefOf({ screen: 'trainer', classId: query.get('instructor'), view: 'desks' });
+  return (
+    <NoticePage
+      tone={problem === undefined ? 'neutral' : 'warning'}
+      title={t('instructor.title')}
+      actions={
+        <>
+          {level && (
+            <a
+              className="app-button"
+              data-kind="primary"
+              href={hrefOf({ screen: 'briefing', levelId: level.id })}
+            >
+              {t('instructor.preview')}
+            </a>
+          )}
+          <a className="app-button" href={signIn} target="_blank" rel="noreferrer">
+            {t('instructor.signIn')}
+          </a>
+        </>
+      }
+    >
+      <p>{t('instructor.lead')}</p>
+      {level === undefined && <p>{t('instructor.customLevel')}</p>}
+      <p className={problem && 'app-notice'} style={{ overflowWrap: 'anywhere' }}>
+        {t(`instructor.${problem ?? 'ready'}`)} {problem && detail && <samp>{detail}</samp>}
+      </p>
     </NoticePage>
   );
 }

@@ -19,5 +19,26 @@ export async function callPlatform(address: string, request: RequestInit): Promi
     }
     parts.push(value);
   }
-  return new Response(length === 0 ? null : Buffer.concat(parts), { status: response.status });
+  return new Response(length === 0 ? null : Buffer.concat(parts), {
+    status: response.status,
+    statusText: response.statusText,
+  });
+}
+
+/** The status and the platform's explanation on one line, without the credential that the request contained. */
+export async function describeResponse(response: Response, credential: string): Promise<string> {
+  const body = (await response.text()).replaceAll(credential, '[redacted]');
+  // Moodle explains errors in the status line, or in an error page that is mostly navigation.
+  const explanation = /class="errormessage">([^<]*)/.exec(body)?.[1] ?? body.replace(/<[^<>]*>/g, ' ');
+  const text = `HTTP ${response.status} ${response.statusText.slice(0, 80)} ${explanation}`;
+  return text
+    .replace(/[\s\p{C}]+/gu, ' ')
+    .trim()
+    .slice(0, 300);
+}
+
+/** Includes the cause, because `fetch` reports every network error as "fetch failed". */
+export function describeError(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  return error.cause instanceof Error ? `${error.message} (${error.cause.message})` : error.message;
 }

@@ -3,12 +3,22 @@ import type { CompiledLevel } from '#levels';
 import type { Overview } from '../overview.ts';
 import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { BINDING_SCRIPT, BrowserBinding } from './browser-binding.ts';
 import { GradeReturn } from './grade-return.ts';
+import { checkGradeSetup } from './grade-setup.ts';
 import { LtiStore } from './lti-store.ts';
 import { PlatformLine } from './platform-line.ts';
 import { type LtiSettings, toolAddresses } from './platforms.ts';
-import { type LaunchProblem, LOG_ON_MS, NoLaunch, newState, readLaunch } from './read-launch.ts';
-import { takeSeat } from './take-seat.ts';
+import {
+  type Launch,
+  type LaunchProblem,
+  LOG_ON_MS,
+  NoLaunch,
+  newState,
+  readLaunch,
+  unregisteredText,
+} from './read-launch.ts';
+import { openClass, seatIdOf, takeSeat } from './take-seat.ts';
 import { toolKey } from './tool-key.ts';
 
 /** What learning platforms need of the world outside. */
@@ -16,12 +26,13 @@ export interface LtiParts {
   readonly settings: LtiSettings;
   /** The level that a link names; null when there is none of that name. */
   readonly loadLevel: (id: string) => CompiledLevel | null;
-  /** Tells whoever runs the server what he has to set right. */
-  readonly tell: (text: string) => void;
+  /** Receives warnings for the administrator instead of the server log. */
+  readonly tell?: (text: string) => void;
 }
 
 const statusOf: Readonly<Record<LaunchProblem, number>> = {
   old: 401,
+  wrongBrowser: 401,
   malformed: 400,
   unknownPlatform: 403,
   wrongAudience: 403,
@@ -40,34 +51,77 @@ const fieldsOf = (value: unknown): Fields =>
     Object.entries((value ?? {}) as object).filter(([, field]) => typeof field === 'string'),
   );
 
-/** The tool as learning platforms see it. Gives the way to end it. */
-export async function addLtiRoutes(
-  app: FastifyInstance,
-  store: ClassStore,
-  overview: Overview,
-  { settings, loadLevel, tell }: LtiParts,
-): Promise<() => Promise<void>> {
-  const lti = await LtiStore.open(store.database);
-  const key = await toolKey(store);
-  const secret = await store.fact('secret', newId);
-  const lines = settings.platforms.map((platform) => new PlatformLine(platform, key));
+const REPEAT_WARNING_MS = 60_000;
 
-  const begin = async (value: unknown, reply: FastifyReply) => {
-    const { iss, client_id: clientId, login_hint: hint, lti_message_hint: messageHint } = fieldsOf(value);
-    const found = settings.platforms.find(
-      (platform) => platform.issuer === iss && (clientId === undefined || platform.clientId === clientId),
-    );
-    if (found === undefined) throw new NoLaunch('unknownPlatform');
-    if (hint === undefined) throw new NoLaunch('malformed');
+/** A whole class usually runs into the same problem, so an identical warning is repeated at most once a minute. */
+function withoutRepeats(warn: (text: string) => void): (text: string) => void {
+  let last = { text: '', until: 0 };
+  return (text) => {
+    if (text === last.text && Date.now() < last.until) return;
+    last = { text, until: Date.now() + REPEAT_WARNING_MS };
+    warn(text);
+  };
+}
+
+/** Answers a login initiation with an OpenID Connect authentication request. */
+function logIn(settings: LtiSettings, secret: string, fields: Fields, reply: FastifyReply): FastifyReply {
+  const { iss, client_id: clientId, login_hint: hint, lti_message_hint: messageHint } = fields;
+  const found = settings.platforms.find(
+    (platform) => platform.issuer === iss && (clientId === undefined || platform.clientId === clientId),
+  );
+  if (found === undefined) throw new NoLaunch('unknownPlatform', unregisteredText(iss, clientId));
+  if (hint === undefined) throw new NoLaunch('malformed');
+  return new BrowserBinding(settings.address).start(reply, (nonce) => {
     const address = new URL(found.login);
     const asked = {
       ...{ scope: 'openid', response_type: 'id_token', response_mode: 'form_post', prompt: 'none' },
       ...{ client_id: found.clientId, redirect_uri: toolAddresses(settings).launch, login_hint: hint },
       ...(messageHint === undefined ? {} : { lti_message_hint: messageHint }),
-      ...newState(secret, found),
+      ...{ nonce, state: newState(secret, found, nonce) },
     };
     for (const [name, text] of Object.entries(asked)) address.searchParams.set(name, text);
-    return reply.redirect(address.href, 303);
+    return address.href;
+  });
+}
+
+/** Forwards to the game's page that explains the problem in the user's language. */
+function sendProblem(reply: FastifyReply, { address }: LtiSettings, problem: LaunchProblem): FastifyReply {
+  const page = `${address}#/class?problem=${problem}`;
+  return reply
+    .code(statusOf[problem])
+    .type('text/html; charset=utf-8')
+    .send(`<!doctype html><title>Cluster Room</title><meta http-equiv="refresh" content="0; url=${page}">`);
+}
+
+/** Adds the LTI endpoints and starts sending grades. Returns a function that stops sending. */
+export async function addLtiRoutes(
+  app: FastifyInstance,
+  store: ClassStore,
+  overview: Overview,
+  { settings, loadLevel, tell = (text) => app.log.warn(text) }: LtiParts,
+): Promise<() => Promise<void>> {
+  const lti = await LtiStore.open(store.database);
+  const key = await toolKey(store);
+  const secret = await store.fact('secret', newId);
+  const lines = settings.platforms.map((platform) => new PlatformLine(platform, key));
+  const binding = new BrowserBinding(settings.address);
+  const warn = withoutRepeats(tell);
+  const grades = new GradeReturn(lines, { store, lti, overview }, warn);
+
+  /** Returns the route that a verified launch leads to. */
+  const admit = async (launch: Launch): Promise<string> => {
+    if (!(await lti.useNonce(launch.nonce, Date.now() + LOG_ON_MS))) throw new NoLaunch('old');
+    const room = await openClass({ store, lti, secret }, loadLevel, launch);
+    const problem = await checkGradeSetup(launch);
+    if (problem !== null) warn(problem.logMessage);
+    if (launch.isLearner) {
+      const seat = await takeSeat({ store, lti, secret }, room, launch);
+      return `#/class/${seat.pin}?seat=${seat.token}`;
+    }
+    await lti.instructorLaunched(room.id, seatIdOf(room, launch));
+    grades.retryNow();
+    const { code = 'ready', detail = '' } = problem ?? {};
+    return `#/class?${new URLSearchParams({ instructor: room.id, level: launch.level, grades: code, detail })}`;
   };
 
   await app.register(async (tool) => {
@@ -79,32 +133,30 @@ export async function addLtiRoutes(
     );
     tool.setErrorHandler((error, _request, reply) => {
       if (!(error instanceof NoLaunch)) throw error;
-      if (error.remedy !== '') tell(error.remedy);
-      // The page that says why, in the learner's language, is one of the game's.
-      const page = `${settings.address}#/class?problem=${error.problem}`;
-      return reply
-        .code(statusOf[error.problem])
-        .type('text/html; charset=utf-8')
-        .send(
-          `<!doctype html><title>Cluster Room</title><meta http-equiv="refresh" content="0; url=${page}">`,
-        );
+      if (error.remedy !== '') warn(error.remedy);
+      return sendProblem(reply, settings, error.problem);
     });
     tool.get('/lti/keys', async () => ({ keys: [key.open] }));
-    tool.get('/lti/login', ({ query }, reply) => begin(query, reply));
-    tool.post('/lti/login', ({ body }, reply) => begin(body, reply));
+    tool.get('/lti/key.pem', async () => key.pem);
+    tool.get('/lti/binding.js', (_request, reply) => reply.type('text/javascript').send(BINDING_SCRIPT));
+    tool.get('/lti/login', async ({ query }, reply) => logIn(settings, secret, fieldsOf(query), reply));
+    tool.post('/lti/login', async ({ body }, reply) => logIn(settings, secret, fieldsOf(body), reply));
     // Who loads the page anew asks without what the platform has sent.
     tool.get('/lti/launch', async () => {
       throw new NoLaunch('old');
     });
     tool.post('/lti/launch', async ({ body }, reply) => {
-      const { id_token: token = '', state = '' } = fieldsOf(body);
+      const { id_token: token = '', state = '', proof } = fieldsOf(body);
       const launch = await readLaunch(lines, secret, { token, state });
-      if (!(await lti.useNonce(launch.nonce, Date.now() + LOG_ON_MS))) throw new NoLaunch('old');
-      const seat = await takeSeat({ store, lti, secret }, loadLevel, launch);
-      return reply.redirect(`${settings.address}#/class/${seat.pin}?seat=${seat.token}`, 303);
+      const verdict = binding.verify(reply, launch.nonce, proof);
+      if (verdict === 'ask') return binding.ask(reply, launch.nonce, { id_token: token, state });
+      if (verdict === 'invalid') {
+        const remedy = `If this affects all users, check that the platform's login URL is ${toolAddresses(settings).login}.`;
+        throw new NoLaunch('wrongBrowser', `A launch came from a browser that did not start it. ${remedy}`);
+      }
+      return reply.redirect(settings.address + (await admit(launch)), 303);
     });
   });
 
-  const grades = new GradeReturn(lines, { store, lti, overview }, tell);
   return () => grades.close();
 }

@@ -1,11 +1,12 @@
 import type { Database } from '../store/sql.ts';
 
-const TABLES = [
-  // `seen` is what the desk had last said of itself when its result was looked at.
-  `create table if not exists lti_seats (seat text primary key, platform text not null, learner text not null,
-    line_item text not null, seen text not null, result text not null, sent text not null)`,
-  `create table if not exists lti_nonces (nonce text primary key, until bigint not null)`,
-];
+const IN_CLASS = 'seat in (select id from seats where class = $1)';
+const RETRY = 'rejections = 0, retry_at = 0';
+
+const postponeExpiry = (classId: string) => ({
+  text: 'update classes set created = $2 where id = $1',
+  values: [classId, Date.now()],
+});
 
 /** Whose seat it is at the platform, and how its result stands. */
 export interface LtiSeat {
@@ -15,6 +16,10 @@ export interface LtiSeat {
   readonly lineItem: string;
   readonly result: string;
   readonly sent: string;
+  /** When the learner achieved the result; 0 if unknown. */
+  readonly submittedAt: number;
+  readonly rejections: number;
+  readonly retryAt: number;
   /** What the desk last said of itself. */
   readonly state: string;
   /** The same when its result was last looked at; empty before the first look. */
@@ -30,7 +35,6 @@ export class LtiStore {
   }
 
   static async open(database: Database): Promise<LtiStore> {
-    for (const table of TABLES) await database.all(table);
     return new LtiStore(database);
   }
 
@@ -44,6 +48,24 @@ export class LtiStore {
     return rows.length === 1;
   }
 
+  /** If the class's grade column is new, all its results are sent again. */
+  async setGradeColumn(classId: string, lineItem: string): Promise<void> {
+    await this.database.all(
+      `update lti_seats set line_item = $2, sent = '', ${RETRY} where ${IN_CLASS} and line_item <> $2`,
+      classId,
+      lineItem,
+    );
+  }
+
+  /** Retries the class's rejected grades, and stops grading any seat that the instructor had as a learner. */
+  async instructorLaunched(classId: string, seat: string): Promise<void> {
+    await this.database.together([
+      { text: 'delete from lti_seats where seat = $1', values: [seat] },
+      { text: `update lti_seats set ${RETRY} where ${IN_CLASS}`, values: [classId] },
+      postponeExpiry(classId),
+    ]);
+  }
+
   /** Notes where the result of a seat belongs, and lets this launch's browser open it. A class that is launched is kept. */
   async seatLaunched(
     { seat, platform, learner, lineItem }: Pick<LtiSeat, 'seat' | 'platform' | 'learner' | 'lineItem'>,
@@ -51,12 +73,13 @@ export class LtiStore {
   ): Promise<void> {
     await this.database.together([
       {
-        text: `insert into lti_seats values ($1, $2, $3, $4, '', '', '')
-          on conflict (seat) do update set line_item = excluded.line_item`,
+        text: `insert into lti_seats (seat, platform, learner, line_item, seen, result, sent)
+          values ($1, $2, $3, $4, '', '', '')
+          on conflict (seat) do update set line_item = excluded.line_item, ${RETRY}`,
         values: [seat, platform, learner, lineItem],
       },
       { text: 'update seats set token = $2, asks = null where id = $1', values: [seat, tokenHash] },
-      { text: 'update classes set created = $2 where id = $1', values: [classId, Date.now()] },
+      postponeExpiry(classId),
     ]);
   }
 
@@ -65,7 +88,8 @@ export class LtiStore {
     await this.database.all('delete from lti_seats where seat not in (select id from seats)');
     const rows = await this.database.all(
       `select lti_seats.*, states.body from lti_seats join states on states.seat = lti_seats.seat
-        where line_item <> '' and (seen <> body or result <> sent)`,
+        where line_item <> '' and (seen <> body or (result <> sent and retry_at <= $1))`,
+      Date.now(),
     );
     return rows.map((row) => ({
       seat: String(row['seat']),
@@ -74,21 +98,37 @@ export class LtiStore {
       lineItem: String(row['line_item']),
       result: String(row['result']),
       sent: String(row['sent']),
+      submittedAt: Number(row['submitted']),
+      rejections: Number(row['rejections']),
+      retryAt: Number(row['retry_at']),
       state: String(row['body']),
       seen: String(row['seen']),
     }));
   }
 
-  async keepResult(seat: string, seen: string, result: string): Promise<void> {
+  async keepResult(seat: string, seen: string, result: string, submittedAt = Date.now()): Promise<void> {
+    await this.database.together([
+      {
+        text: `update lti_seats set result = $2, submitted = $3, ${RETRY}
+          where seat = $1 and (result <> $2 or submitted = 0)`,
+        values: [seat, result, submittedAt],
+      },
+      { text: 'update lti_seats set seen = $2 where seat = $1', values: [seat, seen] },
+    ]);
+  }
+
+  /** @param lineItem the column that received the result. The call has no effect if it has since been replaced. */
+  async keepSent(seat: string, sent: string, lineItem: string | null = null): Promise<void> {
     await this.database.all(
-      'update lti_seats set seen = $2, result = $3 where seat = $1',
-      seat,
-      seen,
-      result,
+      'update lti_seats set sent = $2 where seat = $1 and line_item = coalesce($3, line_item)',
+      ...[seat, sent, lineItem],
     );
   }
 
-  async keepSent(seat: string, sent: string): Promise<void> {
-    await this.database.all('update lti_seats set sent = $2 where seat = $1', seat, sent);
+  async keepRejection({ seat, lineItem, result, rejections }: LtiSeat, retryAt: number): Promise<void> {
+    await this.database.all(
+      'update lti_seats set rejections = $4, retry_at = $5 where seat = $1 and line_item = $2 and result = $3',
+      ...[seat, lineItem, result, rejections + 1, retryAt],
+    );
   }
 }

@@ -1,20 +1,19 @@
 import { createRemoteJWKSet, customFetch, type JWTVerifyGetKey, SignJWT } from 'jose';
 import { newId } from '../secrets.ts';
-import { callPlatform } from './call-platform.ts';
+import { callPlatform, describeResponse } from './call-platform.ts';
 import type { Platform } from './platforms.ts';
-import type { Score } from './result.ts';
 import type { ToolKey } from './tool-key.ts';
 
 const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
 /** A token is replaced a little before it ends. */
 const SPARE_MS = 60_000;
 
-/** A platform has answered, and would not. */
-export class PlatformRefusal extends Error {
+/** An error response to a score request. */
+export class ScoreError extends Error {
   readonly status: number;
 
-  constructor(what: string, status: number) {
-    super(`${what}: status ${status}`);
+  constructor(message: string, status: number) {
+    super(message);
     this.status = status;
   }
 }
@@ -33,28 +32,24 @@ export class PlatformLine {
     this.keys = createRemoteJWKSet(new URL(platform.keys), { [customFetch]: callPlatform });
   }
 
-  /** Hands over the result of a learner. It is stamped when it goes out: what is sent again is never older than what is there. */
-  async sendScore(lineItem: string, userId: string, { points, progress }: Score): Promise<void> {
+  async sendScore(lineItem: string, score: object): Promise<void> {
+    const token = Date.now() < this.token.until ? this.token.value : await this.requestToken();
     const address = new URL(lineItem);
     address.pathname = `${address.pathname.replace(/\/$/, '')}/scores`;
     const response = await callPlatform(address.href, {
       method: 'POST',
       headers: {
-        authorization: `Bearer ${await this.logOn()}`,
+        authorization: `Bearer ${token}`,
         'content-type': 'application/vnd.ims.lis.v1.score+json',
       },
-      body: JSON.stringify({
-        ...{ userId, scoreGiven: points, scoreMaximum: 100, activityProgress: progress },
-        ...{ gradingProgress: 'FullyGraded', timestamp: new Date().toISOString() },
-      }),
+      body: JSON.stringify(score),
     });
     if (response.ok) return;
     if (response.status === 401) this.token.until = 0;
-    throw new PlatformRefusal('It does not take the grade', response.status);
+    throw new ScoreError(await describeResponse(response, token), response.status);
   }
 
-  private async logOn(): Promise<string> {
-    if (Date.now() < this.token.until) return this.token.value;
+  async requestToken(): Promise<string> {
     const { clientId, token: address, audience = address } = this.platform;
     const assertion = await new SignJWT()
       .setProtectedHeader({ alg: 'RS256', kid: this.toolKey.id, typ: 'JWT' })
@@ -74,13 +69,16 @@ export class PlatformLine {
         scope: SCORE_SCOPE,
       }),
     });
-    if (!response.ok) throw new PlatformRefusal('It gives no token', response.status);
+    if (!response.ok)
+      throw new Error(
+        `The access token request failed with ${await describeResponse(response, assertion)}. If the platform cannot download this server's keyset, register the PEM key from /lti/key.pem instead`,
+      );
     const answer = (await response.json()) as {
       readonly access_token?: unknown;
       readonly expires_in?: unknown;
     };
     if (typeof answer.access_token !== 'string')
-      throw new PlatformRefusal('It gives no token', response.status);
+      throw new Error('The response contains no access token. Check "token" in lti.json');
     const lastsMs = (Number(answer.expires_in) || 0) * 1000 - SPARE_MS;
     this.token = { value: answer.access_token, until: Date.now() + lastsMs };
     return answer.access_token;

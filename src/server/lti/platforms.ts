@@ -60,15 +60,29 @@ export const toolAddresses = ({ address }: Pick<LtiSettings, 'address'>) => ({
   keys: `${address}lti/keys`,
 });
 
+/** The lines that the server prints at startup. */
+export function ltiStartupText(settings: LtiSettings): string {
+  const { login, launch, keys } = toolAddresses(settings);
+  return `
+For learning platforms (LTI 1.3), ${settings.platforms.length} registered:
+  login ${login}  launch ${launch}  keys ${keys}
+  If a platform cannot reach the keys URL (Moodle blocks private addresses and unusual ports),
+  paste the PEM public key from ${settings.address}lti/key.pem instead.`;
+}
+
 /** One platform may know this tool by several names. */
 export const keyOf = ({ issuer, clientId }: Pick<Platform, 'issuer' | 'clientId'>): string =>
   JSON.stringify([issuer, clientId]);
 
+/** Hosted Canvas has one login host for all institutions, but accepts grades on each institution's own host. */
+const CANVAS_LOGIN = /^https:\/\/[\w.-]+\.(?:canvaslms|instructure)\.com$/;
+const CANVAS_INSTITUTION = /^https:\/\/[\w.-]+\.instructure\.com$/;
+
 /** Whether a grade may go there: a launch names the address, and the server calls no host that is not registered. */
 export function takesGradesAt(platform: Platform, address: string): boolean {
   const { login, token, keys, grades = [] } = platform;
-  return (
-    isWebAddress(address) &&
-    [login, token, keys, ...grades].some((known) => new URL(known).origin === new URL(address).origin)
-  );
+  if (!isWebAddress(address)) return false;
+  const { origin } = new URL(address);
+  if (CANVAS_LOGIN.test(new URL(login).origin) && CANVAS_INSTITUTION.test(origin)) return true;
+  return [login, token, keys, ...grades].some((known) => new URL(known).origin === origin);
 }

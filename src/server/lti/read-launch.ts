@@ -1,9 +1,11 @@
 import { createHmac } from 'node:crypto';
 import { decodeJwt, errors, type JWTPayload, jwtVerify } from 'jose';
 import { z } from 'zod/mini';
-import { isSame, newId } from '../secrets.ts';
+import { isSame } from '../secrets.ts';
+import { describeError } from './call-platform.ts';
 import type { PlatformLine } from './platform-line.ts';
 import { keyOf, type Platform } from './platforms.ts';
+import { isLearner } from './roles.ts';
 
 /** Time to log on at the platform between the two steps of a launch. */
 export const LOG_ON_MS = 10 * 60_000;
@@ -13,6 +15,7 @@ const TOLERANCE_S = 60;
 /** Why a launch leads nowhere; the page has the words for each. */
 export type LaunchProblem =
   | 'old'
+  | 'wrongBrowser'
   | 'malformed'
   | 'unknownPlatform'
   | 'wrongAudience'
@@ -46,6 +49,7 @@ const launchSchema = z.object({
   type: z.literal('LtiResourceLinkRequest'),
   version: z.literal('1.3.0'),
   deployment: z.string(),
+  roles: z.catch(z.array(z.string()), []),
   link: z.object({ id: z.string(), title: text }),
   custom: z.catch(z.object({ level: text }), { level: undefined }),
   grades: z.catch(z.object({ lineitem: text }), { lineitem: undefined }),
@@ -57,6 +61,7 @@ const namedClaims = (payload: JWTPayload) => ({
   type: payload[`${CLAIM}message_type`],
   version: payload[`${CLAIM}version`],
   deployment: payload[`${CLAIM}deployment_id`],
+  roles: payload[`${CLAIM}roles`],
   link: payload[`${CLAIM}resource_link`],
   custom: payload[`${CLAIM}custom`],
   grades: payload[GRADES],
@@ -64,7 +69,8 @@ const namedClaims = (payload: JWTPayload) => ({
 
 /** What a platform says of a learner who comes from it. What it does not say is empty. */
 export interface Launch {
-  readonly platform: Platform;
+  readonly line: PlatformLine;
+  readonly isLearner: boolean;
   readonly nonce: string;
   readonly deployment: string;
   readonly link: { readonly id: string; readonly title?: string | undefined };
@@ -80,11 +86,16 @@ const sealOf = (secret: string, platform: Platform, nonce: string, until: string
     .update(JSON.stringify([keyOf(platform), nonce, until]))
     .digest('base64url');
 
-/** Begins a launch. Nothing of it is stored, neither here nor in the browser, which may refuse cookies in a frame. */
-export function newState(secret: string, platform: Platform) {
-  const nonce = newId();
+/** Signs the start of a launch, so that the server does not have to store it. */
+export function newState(secret: string, platform: Platform, nonce: string): string {
   const until = String(Date.now() + LOG_ON_MS);
-  return { nonce, state: `${until}.${sealOf(secret, platform, nonce, until)}` };
+  return `${until}.${sealOf(secret, platform, nonce, until)}`;
+}
+
+/** The log message for a launch that matches no registered platform. */
+export function unregisteredText(issuer: unknown, clientId: unknown): string {
+  const quote = (value: unknown) => JSON.stringify(value ?? '').slice(0, 200);
+  return `A launch with issuer ${quote(issuer)} and client ID ${quote(clientId)} was rejected. If this is your platform, correct "issuer" and "clientId" in lti.json.`;
 }
 
 /** What a token says before anybody has looked at its signature. */
@@ -99,9 +110,9 @@ function unproven(token: string): JWTPayload {
 /** Which platform a launch says it is from. */
 function lineFor(lines: readonly PlatformLine[], { iss, aud = [] }: JWTPayload): PlatformLine {
   const ofIssuer = lines.filter(({ platform }) => platform.issuer === iss);
-  if (ofIssuer.length === 0) throw new NoLaunch('unknownPlatform');
+  if (ofIssuer.length === 0) throw new NoLaunch('unknownPlatform', unregisteredText(iss, aud));
   const found = ofIssuer.find(({ platform }) => [aud].flat().includes(platform.clientId));
-  if (found === undefined) throw new NoLaunch('wrongAudience');
+  if (found === undefined) throw new NoLaunch('wrongAudience', unregisteredText(iss, aud));
   return found;
 }
 
@@ -130,8 +141,11 @@ async function provenClaims({ platform, keys }: PlatformLine, token: string): Pr
     return payload;
   } catch (error) {
     const problem = problemOf(error);
-    const remedy = `The keys at ${platform.keys} cannot be read: ${String(error)}`;
-    throw new NoLaunch(problem, problem === 'platformAway' ? remedy : '');
+    const remedy = problem === 'old' ? 'Check the clocks of both servers' : 'Check "keys" in lti.json';
+    throw new NoLaunch(
+      problem,
+      `A launch could not be verified with the keys at ${platform.keys}: ${describeError(error)}. ${remedy}.`,
+    );
   }
 }
 
@@ -145,10 +159,11 @@ export async function readLaunch(
   const { platform } = line;
   const payload = await provenClaims(line, token);
   if (Array.isArray(payload.aud) && payload.aud.length > 1 && payload['azp'] !== platform.clientId)
-    throw new NoLaunch('wrongAudience');
+    throw new NoLaunch('wrongAudience', unregisteredText(payload.iss, payload['azp']));
   const parsed = launchSchema.safeParse(namedClaims(payload));
   if (!parsed.success) throw new NoLaunch('malformed');
-  const { nonce, sub = '', deployment, link, custom, grades, ...names } = parsed.data;
+  const { nonce, sub = '', deployment, link, custom, grades, roles, ...names } = parsed.data;
+  const { lineitem = '' } = grades;
   const [until = '', seal = ''] = state.split('.');
   if (!isSame(seal, sealOf(secret, platform, nonce, until)) || Number(until) < Date.now())
     throw new NoLaunch('old');
@@ -159,10 +174,11 @@ export async function readLaunch(
     );
   if (sub === '') throw new NoLaunch('noLearner');
   return {
-    ...{ platform, nonce, deployment, link },
+    ...{ line, nonce, deployment, link },
+    isLearner: isLearner(roles),
     learner: sub,
     name: names.name ?? [names.given_name, names.family_name].filter(Boolean).join(' '),
     level: custom.level ?? '',
-    lineItem: grades.lineitem ?? '',
+    lineItem: URL.canParse(lineitem) ? lineitem : '',
   };
 }

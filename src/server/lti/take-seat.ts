@@ -26,16 +26,35 @@ export interface TakenSeat {
   readonly token: string;
 }
 
-/** The learner's seat in the class of his link; each link is a class, made when the first learner comes. */
-export async function takeSeat(
-  { store, lti, secret }: { readonly store: ClassStore; readonly lti: LtiStore; readonly secret: string },
+interface Stores {
+  readonly store: ClassStore;
+  readonly lti: LtiStore;
+  readonly secret: string;
+}
+
+/** Each link is a class, which is created at the first launch. Every launch updates the class's grade column. */
+export async function openClass(
+  { store, lti }: Stores,
   loadLevel: (id: string) => CompiledLevel | null,
   launch: Launch,
-): Promise<TakenSeat> {
-  const platform = keyOf(launch.platform);
-  const classId = hashOfToken(JSON.stringify([platform, launch.deployment, launch.link.id, launch.level]));
+): Promise<ClassRecord> {
+  const { line, deployment, link, level, lineItem } = launch;
+  const classId = hashOfToken(JSON.stringify([keyOf(line.platform), deployment, link.id, level]));
   const room = (await store.classBy('id', classId)) ?? (await classOf(store, classId, loadLevel, launch));
-  const seat = hashOfToken(JSON.stringify([classId, launch.learner]));
+  if (lineItem !== '') await lti.setGradeColumn(classId, lineItem);
+  return room;
+}
+
+export const seatIdOf = (room: ClassRecord, { learner }: Launch): string =>
+  hashOfToken(JSON.stringify([room.id, learner]));
+
+export async function takeSeat(
+  { store, lti, secret }: Stores,
+  room: ClassRecord,
+  launch: Launch,
+): Promise<TakenSeat> {
+  const platform = keyOf(launch.line.platform);
+  const seat = seatIdOf(room, launch);
   // The same at each launch: the learner's other browsers keep theirs.
   const token = hashOfToken(`seat ${secret} ${seat}`);
   await addSeat(store, room, { id: seat, name: nameFrom(launch.name), tokenHash: hashOfToken(token) });
@@ -51,7 +70,7 @@ async function classOf(
   store: ClassStore,
   id: string,
   loadLevel: (id: string) => CompiledLevel | null,
-  { platform, link, level: levelId }: Launch,
+  { line: { platform }, link, level: levelId }: Launch,
 ): Promise<ClassRecord> {
   const level = loadLevel(levelId);
   if (level === null)

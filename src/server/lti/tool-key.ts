@@ -10,6 +10,8 @@ export interface ToolKey {
   readonly secret: KeyObject;
   /** What everybody may see. */
   readonly open: JWK;
+  /** The public key, for platforms that cannot download the keyset. */
+  readonly pem: string;
 }
 
 const newKey = (): string =>
@@ -23,5 +25,6 @@ export async function toolKey(store: ClassStore): Promise<ToolKey> {
   const secret = createPrivateKey(await store.fact('ltiKey', newKey));
   const jwk = createPublicKey(secret).export({ format: 'jwk' }) as JWK;
   const id = await calculateJwkThumbprint(jwk);
-  return { id, secret, open: { ...jwk, kid: id, alg: 'RS256', use: 'sig' } };
+  const pem = createPublicKey(secret).export({ type: 'spki', format: 'pem' }) as string;
+  return { id, secret, pem, open: { ...jwk, kid: id, alg: 'RS256', use: 'sig' } };
 }

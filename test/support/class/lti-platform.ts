@@ -1,19 +1,22 @@
 import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { createLocalJWKSet, exportJWK, generateKeyPair, type JWTPayload, jwtVerify, SignJWT } from 'jose';
+import {
+  createLocalJWKSet,
+  exportJWK,
+  generateKeyPair,
+  importSPKI,
+  type JWTPayload,
+  jwtVerify,
+  SignJWT,
+} from 'jose';
+import { Gradebook, type PostedScore, type Product } from '../lms/gradebook.ts';
 
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
 const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
 
 /** A score as the platform has taken it. */
-export interface TakenScore {
+export interface TakenScore extends PostedScore {
   readonly link: string;
-  readonly userId: string;
-  readonly scoreGiven: number;
-  readonly scoreMaximum: number;
-  readonly activityProgress: string;
-  readonly gradingProgress: string;
-  readonly timestamp: string;
 }
 
 /** What a test wants otherwise than usual in a launch. */
@@ -25,6 +28,8 @@ export interface LaunchChange {
   readonly isForged?: boolean;
   readonly expires?: string;
 }
+
+const signingKeys = { own: generateKeyPair('RS256'), other: generateKeyPair('RS256') };
 
 const bodyOf = async (request: IncomingMessage): Promise<string> => {
   let text = '';
@@ -41,15 +46,28 @@ export class LtiPlatform {
   refuses = 0;
   /** How often it has refused a score. */
   refused = 0;
+  readonly gradebook: Gradebook;
+  /** Stores scores but answers like a proxy that has timed out. */
+  losesResponses = false;
+  /** Moodle does not download a keyset from a private address. */
+  blocksKeyset = false;
+  /** The tool's public key, if an administrator has pasted it. */
+  pem: string | null = null;
+  /** Applied to the launches of a real browser. */
+  browserLaunch: LaunchChange = {};
+  /** The cookie that each login has set, by state. */
+  readonly cookies = new Map<string, string>();
+  private readonly tokenPath: string;
   private readonly tool: string;
-  private readonly keys = { own: generateKeyPair('RS256'), other: generateKeyPair('RS256') };
   private readonly server = createServer((request, response) => {
     this.answer(request, response).catch((error: unknown) => response.writeHead(400).end(String(error)));
   });
   private readonly port: number;
 
   /** @param tool the address of the class server */
-  constructor(port: number, tool: string) {
+  constructor(port: number, tool: string, product: Product = 'moodle') {
+    this.gradebook = new Gradebook(product);
+    this.tokenPath = product === 'moodle' ? '/mod/lti/token.php' : '/login/oauth2/token';
     this.port = port;
     this.url = `http://127.0.0.1:${port}`;
     this.tool = tool;
@@ -63,7 +81,7 @@ export class LtiPlatform {
       platforms: [
         {
           ...{ issuer: url, clientId, deployments: ['1'] },
-          ...{ login: `${url}/auth?of=tool`, token: `${url}/token`, keys: `${url}/keys` },
+          ...{ login: `${url}/auth?of=tool`, token: url + this.tokenPath, keys: `${url}/keys` },
         },
       ],
     };
@@ -84,7 +102,10 @@ export class LtiPlatform {
       ...{ iss: this.url, client_id: this.clientId, lti_deployment_id: '1' },
       ...{ login_hint: 'hint 7', lti_message_hint: 'link', target_link_uri: this.tool, ...fields },
     });
-    return fetch(`${this.tool}lti/login?${query}`, { redirect: 'manual' });
+    const response = await fetch(`${this.tool}lti/login?${query}`, { redirect: 'manual' });
+    const state = new URL(response.headers.get('location') ?? this.url).searchParams.get('state');
+    this.cookies.set(state ?? '', response.headers.get('set-cookie')?.split(';')[0] ?? '');
+    return response;
   }
 
   /** Signs what the platform says of a learner in answer to a request of the tool. */
@@ -92,10 +113,11 @@ export class LtiPlatform {
     nonce: string,
     { claims = {}, isForged = false, expires = '5m' }: LaunchChange,
   ): Promise<string> {
-    const { privateKey } = await (isForged ? this.keys.other : this.keys.own);
+    const { privateKey } = await (isForged ? signingKeys.other : signingKeys.own);
     const said: JWTPayload = {
       ...{ iss: this.url, aud: this.clientId, sub: 'learner-1', nonce },
       [`${CLAIM}message_type`]: 'LtiResourceLinkRequest',
+      [`${CLAIM}roles`]: ['http://purl.imsglobal.org/vocab/lis/v2/membership#Learner'],
       [`${CLAIM}version`]: '1.3.0',
       [`${CLAIM}deployment_id`]: '1',
       [`${CLAIM}target_link_uri`]: this.tool,
@@ -123,7 +145,8 @@ export class LtiPlatform {
 
   post(token: string, state: string): Promise<Response> {
     const body = new URLSearchParams({ id_token: token, state });
-    return fetch(`${this.tool}lti/launch`, { method: 'POST', body, redirect: 'manual' });
+    const headers = { cookie: this.cookies.get(state) ?? '' };
+    return fetch(`${this.tool}lti/launch`, { method: 'POST', headers, body, redirect: 'manual' });
   }
 
   private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -138,7 +161,7 @@ export class LtiPlatform {
           `<title>Course</title><iframe src="${this.tool}lti/login?${query}" width="1300" height="800"></iframe>`,
         );
     } else if (pathname === '/auth') {
-      const token = await this.sign(searchParams.get('nonce') ?? '', {});
+      const token = await this.sign(searchParams.get('nonce') ?? '', this.browserLaunch);
       const field = (name: string, value: string) => `<input type="hidden" name="${name}" value="${value}">`;
       response
         .writeHead(200, { 'content-type': 'text/html' })
@@ -146,9 +169,9 @@ export class LtiPlatform {
           `<form method="post" action="${searchParams.get('redirect_uri')}">${field('id_token', token)}${field('state', searchParams.get('state') ?? '')}</form><script>document.forms[0].submit()</script>`,
         );
     } else if (pathname === '/keys') {
-      const jwk = await exportJWK((await this.keys.own).publicKey);
+      const jwk = await exportJWK((await signingKeys.own).publicKey);
       reply(200, { keys: [{ ...jwk, kid: 'own', alg: 'RS256', use: 'sig' }] });
-    } else if (pathname === '/token') {
+    } else if (pathname === this.tokenPath) {
       await this.checkAssertion(new URLSearchParams(await bodyOf(request)));
       reply(200, { access_token: `token-${randomUUID()}`, token_type: 'Bearer', expires_in: 3600 });
     } else if (/^\/items\/[^/]+\/scores$/.test(pathname) && searchParams.get('type') === '3') {
@@ -159,18 +182,31 @@ export class LtiPlatform {
         this.refused += 1;
         reply(this.refuses, {});
       } else {
-        const score = JSON.parse(await bodyOf(request)) as Omit<TakenScore, 'link'>;
-        this.scores.push({ ...score, link: pathname.split('/')[2] ?? '' });
-        reply(200, {});
+        reply(...this.takeScore(pathname.split('/')[2] ?? '', JSON.parse(await bodyOf(request))));
       }
     } else reply(404, {});
   }
 
+  private takeScore(link: string, score: PostedScore): readonly [status: number, body: unknown] {
+    const rejection = this.gradebook.post(link, score);
+    if (rejection !== null) {
+      this.refused += 1;
+      return [rejection.status, rejection];
+    }
+    this.scores.push({ ...score, link });
+    return [this.losesResponses ? 504 : 200, {}];
+  }
+
   /** The tool proves who it is with a key from its own address. */
   private async checkAssertion(form: URLSearchParams): Promise<void> {
-    const keys = createLocalJWKSet(await (await fetch(`${this.tool}lti/keys`)).json());
+    const { pem } = this;
+    if (pem === null && this.blocksKeyset) throw new Error('The keyset URL is blocked');
+    const keys =
+      pem !== null
+        ? () => importSPKI(pem, 'RS256')
+        : createLocalJWKSet(await (await fetch(`${this.tool}lti/keys`)).json());
     const { payload } = await jwtVerify(form.get('client_assertion') ?? '', keys, {
-      ...{ issuer: this.clientId, subject: this.clientId, audience: `${this.url}/token` },
+      ...{ issuer: this.clientId, subject: this.clientId, audience: this.url + this.tokenPath },
       requiredClaims: ['exp', 'iat', 'jti'],
     });
     const isRight =

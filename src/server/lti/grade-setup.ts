@@ -1,0 +1,37 @@
+import { describeError } from './call-platform.ts';
+import { takesGradesAt } from './platforms.ts';
+import type { Launch } from './read-launch.ts';
+
+interface SetupProblem {
+  /** Selects the text on the instructor's page. */
+  readonly code: 'noColumn' | 'gradeHost' | 'noToken';
+  readonly detail: string;
+  readonly logMessage: string;
+}
+
+/** Finds out why a link's grades cannot be delivered. Only an instructor's launch waits for a request to the platform. */
+export async function checkGradeSetup({
+  line,
+  link,
+  lineItem,
+  isLearner,
+}: Launch): Promise<SetupProblem | null> {
+  const subject = `The link ${JSON.stringify((link.title ?? link.id).slice(0, 80))} in ${line.platform.issuer}`;
+  if (lineItem === '') {
+    const logMessage = `${subject} has no grade column. To send grades, enable them for the tool and for the activity.`;
+    return { code: 'noColumn', detail: '', logMessage };
+  }
+  if (!takesGradesAt(line.platform, lineItem)) {
+    const detail = new URL(lineItem).origin;
+    const logMessage = `${subject} accepts grades at ${detail}. Add this address to "grades" in lti.json.`;
+    return { code: 'gradeHost', detail, logMessage };
+  }
+  if (isLearner) return null;
+  try {
+    await line.requestToken();
+    return null;
+  } catch (error) {
+    const detail = describeError(error);
+    return { code: 'noToken', detail, logMessage: `${subject} cannot receive grades: ${detail}.` };
+  }
+}

@@ -1,0 +1,33 @@
+import type { Platform } from './platforms.ts';
+import type { Score } from './result.ts';
+
+const CANVAS_SUBMISSION = 'https://canvas.instructure.com/lti/submission';
+
+const isMoodle = ({ token }: Platform): boolean => new URL(token).pathname.endsWith('/mod/lti/token.php');
+
+/** Builds the body of an Assignment and Grade Services score request. */
+export function scoreMessage(
+  platform: Platform,
+  userId: string,
+  { points, progress }: Score,
+  submittedAtMs: number,
+): object {
+  // Platforms reject a timestamp that is older than their last change, so every retry gets a new one.
+  const timestamp = new Date().toISOString();
+  const score = { userId, scoreGiven: points, scoreMaximum: 100, activityProgress: progress, timestamp };
+  if (progress === 'InProgress')
+    return {
+      ...score,
+      // Moodle counts no attempts, and erases the grade when it receives any other value.
+      gradingProgress: isMoodle(platform) ? 'FullyGraded' : 'Pending',
+      [CANVAS_SUBMISSION]: { new_submission: false, preserve_score: true },
+    };
+  // Canvas counts an attempt whenever this time changes, and compares it with the due date.
+  const submittedAt = new Date(submittedAtMs).toISOString();
+  return {
+    ...score,
+    gradingProgress: 'FullyGraded',
+    submission: { submittedAt },
+    [CANVAS_SUBMISSION]: { submitted_at: submittedAt },
+  };
+}

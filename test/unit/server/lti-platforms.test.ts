@@ -1,0 +1,211 @@
+import { generateKeyPairSync } from 'node:crypto';
+import fastify from 'fastify';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { ClassStore, openSqlite } from '#server';
+import { GradeReturn } from '../../../src/server/lti/grade-return.ts';
+import { addLtiRoutes } from '../../../src/server/lti/lti-routes.ts';
+import { takesGradesAt } from '../../../src/server/lti/platforms.ts';
+import type { Overview } from '../../../src/server/overview.ts';
+import { levelCalled } from '../../levels/support.ts';
+import { LtiPlatform } from '../../support/class/lti-platform.ts';
+import type { Product } from '../../support/lms/gradebook.ts';
+import { freePort } from '../../support/serve-built-app.ts';
+
+const ROLE = 'http://purl.imsglobal.org/vocab/lis/v2/';
+const TEACHER = [`${ROLE}membership#Instructor`];
+const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+const DAY_MS = 86_400_000;
+
+/** The LTI routes on a controlled clock. Grades are set directly; `lti.test.ts` covers grading from real logs. */
+async function setUp(product: Product = 'moodle') {
+  vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'] });
+  const polls = vi.spyOn(GradeReturn.prototype as unknown as { look(): Promise<void> }, 'look');
+  const port = await freePort();
+  const url = `http://127.0.0.1:${port}/`;
+  const platform = new LtiPlatform(await freePort(), url, product);
+  const store = await ClassStore.open(openSqlite(':memory:'));
+  await store.fact('ltiKey', () => String(privateKey.export({ type: 'pkcs8', format: 'pem' })));
+  const app = fastify({ forceCloseConnections: true });
+  const log: string[] = [];
+  const overview = { grade: async (_seat: unknown, state: unknown) => state } as unknown as Overview;
+  const parts = { settings: platform.settings(), loadLevel: levelCalled, tell: log.push.bind(log) };
+  const stop = await addLtiRoutes(app, store, overview, parts);
+  await Promise.all([app.listen({ port, host: '127.0.0.1' }), platform.open()]);
+  onTestFinished(async () => {
+    await stop();
+    await Promise.all([app.close(), platform.close(), store.database.close()]);
+    vi.useRealTimers();
+    polls.mockRestore();
+  });
+  const poll = async (afterMs = 0) => {
+    vi.setSystemTime(Date.now() + afterMs);
+    await vi.advanceTimersByTimeAsync(2000);
+    await polls.mock.results.at(-1)?.value;
+  };
+  const launch = async (sub: string, { roles = ['Learner'], column = 'first', host = platform.url } = {}) => {
+    const endpoint = column === '' ? {} : { lineitem: `${host}/items/${column}?type=3` };
+    const claims = {
+      ...{ sub, name: sub, 'https://purl.imsglobal.org/spec/lti/claim/roles': roles },
+      'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': endpoint,
+    };
+    const [, query] = (await platform.launch({ claims })).headers.get('location')?.split('?') ?? [];
+    return Object.fromEntries(new URLSearchParams(query));
+  };
+  const earn = async (name: string, points: number, isOver = true) => {
+    await store.database.all(
+      `insert into states (seat, class, body) select id, class, $2 from seats where name = $1
+        on conflict (seat) do update set body = excluded.body`,
+      ...[name, JSON.stringify({ attempt: 1, heard: Date.now(), points, isOver })],
+    );
+    await poll();
+  };
+  return { url, platform, gradebook: platform.gradebook, store, log, poll, launch, earn };
+}
+
+describe('a launch', () => {
+  it('gives seats to learners only', async () => {
+    const { launch, store } = await setUp();
+    const users = {
+      assistant: [`${ROLE}membership/Instructor#TeachingAssistant`, `${ROLE}institution/person#Student`],
+      admin: [`${ROLE}system/person#Administrator`],
+      observer: ['Mentor'],
+      learner: [`${ROLE}membership#Learner`, `${ROLE}institution/person#Instructor`],
+      unspecified: [],
+    };
+    for (const [name, roles] of Object.entries(users)) await launch(name, { roles });
+    expect(await launch('teacher', { roles: TEACHER })).toEqual({
+      ...{ instructor: expect.any(String), level: '06-somebody-elses-cluster', grades: 'ready', detail: '' },
+    });
+    const seats = await store.database.all('select name from seats order by name');
+    expect(seats.map((row) => row['name'])).toEqual(['learner', 'unspecified']);
+  });
+
+  it('works only in the browser that started it', async () => {
+    const { platform, url } = await setUp();
+    const { searchParams } = new URL((await platform.logIn()).headers.get('location') ?? '');
+    const state = searchParams.get('state') ?? '';
+    const token = await platform.sign(searchParams.get('nonce') ?? '', {});
+    const [, proof = ''] = platform.cookies.get(state)?.split('=') ?? [];
+    const post = async (origin: string, fields = {}) => {
+      const body = new URLSearchParams({ id_token: token, state, ...fields });
+      return (
+        await fetch(`${url}lti/launch`, { method: 'POST', headers: { origin }, body, redirect: 'manual' })
+      ).status;
+    };
+    const { origin } = new URL(url);
+    expect(await post(platform.url)).toBe(401);
+    expect(await post(platform.url, { proof })).toBe(401);
+    expect(await post(origin, { proof: 'wrong' })).toBe(401);
+    expect(await post(origin, { proof })).toBe(303);
+  });
+
+  it('logs a wrong issuer or client ID', async () => {
+    const { platform, log } = await setUp();
+    await platform.logIn({ iss: 'typo-1' });
+    await platform.logIn({ iss: 'typo-1' });
+    await platform.logIn({ client_id: 'typo-2' });
+    await platform.launch({ claims: { iss: 'typo-3' } });
+    await platform.launch({ claims: { aud: 'typo-4' } });
+    expect(log).toEqual([1, 2, 3, 4].map((n) => expect.stringMatching(`"typo-${n}".*lti.json`)));
+  });
+
+  it('warns about a missing grade column or an unregistered grade host', async () => {
+    const { launch, log, url } = await setUp();
+    await launch('ada', { column: '' });
+    expect(log).toEqual([expect.stringContaining('has no grade column')]);
+    expect(await launch('t', { roles: TEACHER, column: '' })).toMatchObject({ grades: 'noColumn' });
+    const host = new URL(url).origin;
+    expect(await launch('t', { roles: TEACHER, host })).toMatchObject({ grades: 'gradeHost', detail: host });
+  });
+});
+
+describe('a grade in Moodle', () => {
+  it('arrives with the PEM key when the keyset is blocked, and the error is shown until then', async () => {
+    const { platform, gradebook, launch, earn, poll, log, url } = await setUp();
+    platform.blocksKeyset = true;
+    await launch('ada');
+    await earn('ada', 85);
+    expect(log).toEqual([expect.stringMatching(/keyset URL is blocked.*key\.pem/)]);
+    expect((await launch('t', { roles: TEACHER }))['detail']).toContain('keyset URL is blocked');
+    for (let day = 0; day < 6; day++) await poll(DAY_MS);
+    platform.pem = await (await fetch(`${url}lti/key.pem`)).text();
+    await launch('t', { roles: TEACHER });
+    await poll();
+    expect(gradebook.cell('first', 'ada').grade).toBe(85);
+  });
+
+  it('is not retried forever after a rejection, but again after a launch', async () => {
+    const { platform, gradebook, launch, earn, poll, log } = await setUp();
+    gradebook.unenrolled.add('ada');
+    await launch('ada');
+    await earn('ada', 85);
+    for (let day = 0; day < 8; day++) await poll(DAY_MS);
+    expect(platform.refused).toBe(4);
+    expect(log.at(-1)).toMatch(/User cannot be graded.*open the link/);
+    gradebook.unenrolled.clear();
+    await launch('ada');
+    await poll();
+    expect(gradebook.cell('first', 'ada').grade).toBe(85);
+  });
+
+  it('is no longer sent for a teacher who already has a seat', async () => {
+    const { platform, launch, earn } = await setUp();
+    await launch('t');
+    await launch('t', { roles: TEACHER });
+    await earn('t', 100);
+    expect(platform.scores).toEqual([]);
+  });
+
+  it('fills a re-created column for the whole class', async () => {
+    const { gradebook, launch, earn, poll } = await setUp();
+    for (const name of ['ada', 'bob']) await launch(name);
+    await earn('ada', 85);
+    await earn('bob', 34, false);
+    await launch('ada', { column: 'second' });
+    await poll();
+    expect(['ada', 'bob'].map((name) => gradebook.cell('second', name).grade)).toEqual([85, 34]);
+  });
+
+  it('is not held up by the locked grade of another learner', async () => {
+    const { gradebook, launch, earn } = await setUp();
+    gradebook.locked.add('ada');
+    for (const name of ['ada', 'bob']) await launch(name).then(() => earn(name, 70));
+    expect(gradebook.cell('first', 'bob').grade).toBe(70);
+  });
+});
+
+describe('a grade in Canvas', () => {
+  it('uses no attempt until the run has ended', async () => {
+    const { gradebook, launch, earn } = await setUp('canvas');
+    gradebook.allowedAttempts = 1;
+    await launch('ada');
+    await earn('ada', 34, false);
+    expect(gradebook.cell('first', 'ada')).toMatchObject({ grade: null, attempts: 0 });
+    await earn('ada', 100);
+    expect(gradebook.cell('first', 'ada')).toMatchObject({ grade: 100, attempts: 1 });
+  });
+
+  it('keeps its submission time when it is retried', async () => {
+    const { platform, gradebook, launch, earn, poll } = await setUp('canvas');
+    await launch('ada');
+    const submittedAt = new Date().toISOString();
+    platform.losesResponses = true;
+    await earn('ada', 100);
+    // The browser stays open and reports its state again.
+    await earn('ada', 100);
+    platform.losesResponses = false;
+    await poll(DAY_MS);
+    expect(platform.scores).toHaveLength(2);
+    expect(gradebook.cell('first', 'ada')).toMatchObject({ grade: 100, attempts: 1, submittedAt });
+  });
+
+  it('may go to the host of the institution if Canvas is hosted', () => {
+    const allows = (login: string, host: string) =>
+      takesGradesAt({ issuer: 'i', clientId: 'c', deployments: [], login, token: login, keys: login }, host);
+    expect(allows('https://sso.canvaslms.com/api', 'https://school.instructure.com/api')).toBe(true);
+    expect(allows('https://sso.canvaslms.com/api', 'https://school.instructure.com.example.test')).toBe(
+      false,
+    );
+    expect(allows('https://moodle.test', 'https://school.instructure.com')).toBe(false);
+  });
+});
