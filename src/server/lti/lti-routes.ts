@@ -110,6 +110,7 @@ export async function addLtiRoutes(
 
   /** Returns the route that a verified launch leads to. */
   const admit = async (launch: Launch): Promise<string> => {
+    // biome-ignore lint/correctness/useHookAtTopLevel: this is a store method, not a React hook
     if (!(await lti.useNonce(launch.nonce, Date.now() + LOG_ON_MS))) throw new NoLaunch('old');
     const room = await openClass({ store, lti, secret }, loadLevel, launch);
     const problem = await checkGradeSetup(launch);
