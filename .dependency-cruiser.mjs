@@ -250,7 +250,7 @@ export default {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '\\.(css|svg|png|json)(\\?|$)' },
     // Types are dependencies too, and have to be told from values.
-    tsPreCompilationDeps: 'specify',
+    tsPreCompilationDeps: true,
     enhancedResolveOptions: {
       conditionNames: ['import', 'module', 'browser', 'default', 'types'],
       mainFields: ['module', 'main', 'types'],

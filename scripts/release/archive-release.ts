@@ -60,19 +60,18 @@ const dataModule = (name: string, json: string): string =>
 
 async function archiveRelease(commit: string, folder: string): Promise<void> {
   const header = `// @generated from commit ${commit} by scripts/release/archive-release.ts. Do not edit.`;
-  const write = (name: string, type: string, code: string) => {
+  const write = (name: string, [type, module]: readonly [string, string], code: string) => {
     const path = join(ARCHIVE_FOLDER, `${name}-${commit}`);
     writeFileSync(`${path}.js`, `${header}\n${code}\n`);
-    writeFileSync(`${path}.d.ts`, `${header}\nexport const ${name}: ${type};\n`);
+    writeFileSync(
+      `${path}.d.ts`,
+      `${header}\nimport type { ${type.replace('[]', '')} } from '${module}';\nexport const ${name}: ${type};\n`,
+    );
   };
   mkdirSync(ARCHIVE_FOLDER, { recursive: true });
-  write(
-    'levels',
-    "readonly import('#levels').CompiledLevel[]",
-    dataModule('levels', runThere(folder, PRINT_LEVELS)),
-  );
-  write('questions', "import('#exam').Stock", dataModule('questions', runThere(folder, PRINT_QUESTIONS)));
-  write('engine', "import('../archive-types.ts').ArchivedEngine", await bundleEngine(folder));
+  write('levels', ['CompiledLevel[]', '#levels'], dataModule('levels', runThere(folder, PRINT_LEVELS)));
+  write('questions', ['Stock', '#exam'], dataModule('questions', runThere(folder, PRINT_QUESTIONS)));
+  write('engine', ['ArchivedEngine', '../archive-types.ts'], await bundleEngine(folder));
 }
 
 const [commit] = process.argv.slice(2);

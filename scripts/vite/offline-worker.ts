@@ -29,12 +29,18 @@ export function workOffline(build: string, files: readonly string[]): void {
   const patienceMs = 5000;
   // Names of these files change with what is in them.
   const isLasting = (url: string) => url.startsWith(`${scope}assets/`);
+  const isArchive = (name: string) =>
+    /^assets\/(?:rules-9|(?:engine|levels|questions)-[0-9a-f]{8})-/.test(name);
   const kept = (url: string) => caches.match(url, { ignoreVary: true });
 
   async function keepFiles(): Promise<void> {
+    // Only a browser that has run an earlier build can hold saves that need an archived release.
+    const isUpgrade = (await caches.keys()).some(
+      (name) => name.startsWith(prefix) && name !== prefix + build,
+    );
     const cache = await caches.open(prefix + build);
     // One after the other: whoever plays meanwhile comes first.
-    for (const file of files) {
+    for (const file of files.filter((name) => isUpgrade || !isArchive(name))) {
       const url = scope + file;
       const response =
         (isLasting(url) ? await kept(url) : undefined) ?? (await fetch(url, { cache: 'no-cache' }));

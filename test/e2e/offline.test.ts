@@ -41,10 +41,19 @@ const builds = (page: Page) =>
     return active?.state === 'activated' && !installing && !waiting ? (await caches.keys()).length : 0;
   });
 
+async function cachedArchives(page: Page): Promise<readonly string[]> {
+  const urls = await page.evaluate(async () => {
+    const cache = await caches.open((await caches.keys()).at(-1) ?? '');
+    return (await cache.keys()).map(({ url }) => url);
+  });
+  return urls.filter((url) => /rules-9-|-8a3d0fce-/.test(url));
+}
+
 it('after a visit the game starts without a server, and a new build takes nothing from an open page', async () => {
   const page = await newPage(await workerBrowser(), { keepsGame: true, reducedMotion: true });
   await page.goto(`${site.url}#/`);
   await expect.poll(() => builds(page), { timeout: 60_000 }).toBe(1);
+  expect(await cachedArchives(page)).toEqual([]);
   deploy('Next', /^settings-screen.*\.js$/);
   await page.getByRole('link', { name: 'Settings' }).click();
   await page.getByRole('heading', { name: 'Settings' }).waitFor();
@@ -53,6 +62,7 @@ it('after a visit the game starts without a server, and a new build takes nothin
   const answer = await page.goto(`${site.url}#/course`);
   expect(await answer?.text()).toContain('<title>Next</title>');
   await expect.poll(() => builds(page), { timeout: 60_000 }).toBe(2);
+  expect(await cachedArchives(page)).toHaveLength(4);
   await site.close();
   await page.goto('about:blank');
   await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);

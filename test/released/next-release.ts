@@ -62,7 +62,10 @@ export class NextRelease {
     this.edit('src/domain/engine/migrations.ts', (text) =>
       text.replace('migrations: { ', `migrations: { ${simVersion}: (world) => world, `),
     );
-    this.edit('', (text) => text.replace(/[\w.]*timing\.nodeLostMs/g, '($& - 1_200)'));
+    // Every cluster timer, such as failure detection, expires sooner.
+    this.edit('src/domain/engine/chart-runner.ts', (text) =>
+      text.replace('  return value;', '  return Math.ceil(value * 0.9);'),
+    );
     // A new run that matches the reference solution no longer earns gold.
     this.edit('src/domain/run/score.ts', (text) =>
       text

@@ -1,2 +1,3 @@
 // @generated from commit 8a3d0fce by scripts/release/archive-release.ts. Do not edit.
-export const engine: import('../archive-types.ts').ArchivedEngine;
+import type { ArchivedEngine } from '../archive-types.ts';
+export const engine: ArchivedEngine;

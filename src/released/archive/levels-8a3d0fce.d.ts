@@ -1,2 +1,3 @@
 // @generated from commit 8a3d0fce by scripts/release/archive-release.ts. Do not edit.
-export const levels: readonly import('#levels').CompiledLevel[];
+import type { CompiledLevel } from '#levels';
+export const levels: CompiledLevel[];

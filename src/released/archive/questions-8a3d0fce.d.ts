@@ -1,2 +1,3 @@
 // @generated from commit 8a3d0fce by scripts/release/archive-release.ts. Do not edit.
-export const questions: import('#exam').Stock;
+import type { Stock } from '#exam';
+export const questions: Stock;
