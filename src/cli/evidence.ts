@@ -1,5 +1,4 @@
 import { existsSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import {
   type Difference,
   differencesIn,
@@ -8,17 +7,15 @@ import {
   isOfThisStock,
   isUndamaged,
   numberOf,
-  type RoomReport,
   type Stock,
-  type Task,
+  wasGradedWith,
 } from '#exam';
 import { jsonLimits } from '#files';
-import { openAnySave } from '#released';
-import { dealLevel } from '#session';
+import { findArchivedQuestions } from '#released';
 import { checkSignature, namedKey } from './check-signature.ts';
+import { checkLab } from './evidence-labs.ts';
 import { readOwnStock, stockOf } from './items/own-stock.ts';
 import { readStock } from './items/read-stock.ts';
-import { builtInLevels, loadLevel } from './load-level.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsage } from './output.ts';
 import { readJsonText } from './text-file.ts';
 
@@ -37,16 +34,27 @@ export async function evidence(path: string, options: EvidenceOptions, output: O
   const builtIn = readStock();
   const own = folder === undefined ? null : readOwnStock(builtIn, folder);
   if (own?.ok === false) return reportLevelErrors(output, own.error);
-  const stock = stockOf(read.exam.id, builtIn, own?.value ?? null);
-  const rooms = await Promise.all(read.sitting.tasks.map((task) => liveThrough(read, task, folder)));
-  const lived = rooms.filter((room) => room !== null);
-  const differences = [
-    ...differencesIn(read, stock, new Map(lived.map(({ id, report }) => [id, report]))),
-    ...strangeRooms(read),
-  ];
+  const current = stockOf(read.exam.id, builtIn, own?.value ?? null);
+  const matches = (bank: Stock) => wasGradedWith(read, bank);
+  const original = matches(current) ? current : await findArchivedQuestions(matches);
+  const stock = original ?? current;
   const signature = checkSignature(read, named.value);
+  // Anyone can sign a file, so only a key that the user has named can vouch for content that is no longer available.
+  const isTrusted = signature.isGood && named.value !== null;
+  const checked = await Promise.all(
+    read.sitting.tasks.map((task) => checkLab(read, task, folder, isTrusted)),
+  );
+  const labs = checked.filter((lab) => lab !== null);
+  const differences = [
+    ...differencesIn(read, stock, new Map(labs.map(({ id, report }) => [id, report]))),
+    ...strangeRooms(read),
+  ].filter(({ what }) => original !== null || !isTrusted || what === 'room');
   const facts = [...factsOf(read, stock), `Signature       ${signature.text}`];
-  for (const line of [...facts, ...lived.flatMap(({ notes }) => notes)]) output.line(line);
+  for (const line of [...facts, ...labs.flatMap(({ notes }) => notes)]) output.line(line);
+  if (original === null && read.version === 2 && signature.isGood)
+    output.line(
+      `The exam or its answer keys have changed or are unavailable. ${isTrusted ? 'The signature confirms the result.' : 'Use --key to confirm the result by its signature.'}`,
+    );
   for (const difference of differences) output.line(differenceText(difference));
   const agrees = differences.length === 0 && signature.isGood;
   output.line(agrees ? 'The evidence agrees.' : 'The evidence differs.');
@@ -77,44 +85,6 @@ function readEvidence(path: string, output: Output): Evidence | null {
     return refuse(`This is no evidence of an exam: ${issue?.path.join('.')}: ${issue?.message}`);
   }
   return isUndamaged(shape.data) ? shape.data : refuse('The file is damaged: its checksum does not fit.');
-}
-
-interface LivedRoom {
-  readonly id: string;
-  /** Null: this is not the run of the task. */
-  readonly report: RoomReport | null;
-  readonly notes: readonly string[];
-}
-
-/** Lives through the run of a room; null for a question, and for a room in which nothing was done. */
-async function liveThrough(
-  { rooms }: Evidence,
-  task: Task,
-  folder: string | undefined,
-): Promise<LivedRoom | null> {
-  const { id } = task;
-  const save = rooms[id];
-  if (task.kind === 'item' || save === undefined) return null;
-  const strange = (why: string): LivedRoom => ({ id, report: null, notes: [`Room ${id}: ${why}`] });
-  const isBuiltIn = folder === undefined || builtInLevels().includes(id);
-  const level = loadLevel(isBuiltIn ? id : join(folder, 'levels', id));
-  const known = level.ok ? level.value : null;
-  const opened = await openAnySave(save, (one) => (one === id ? known : null));
-  if (!opened.ok)
-    return strange(`its run cannot be lived through: ${opened.error.code} ${opened.error.path}`);
-  const session = opened.value;
-  if (session.level.id !== id || session.seed !== task.seed)
-    return strange('the run is that of another room.');
-  if (session.takenBack() > 0) return strange('something was taken back, which exams do not allow.');
-  if (!session.log().every(({ actor }) => actor.startsWith('trainee')))
-    return strange('somebody else has acted in it.');
-  if (session.base !== null) {
-    const notes = [`Room ${id}: played under rules ${session.base.rules}; the world is taken from the save.`];
-    return { id, report: session.report(), notes };
-  }
-  if (known === null || session.level.hash !== dealLevel(known, task.seed).hash)
-    return strange('the level is not that of this release.');
-  return { id, report: session.report(), notes: [] };
 }
 
 /** Runs that belong to no task that was begun. */

@@ -168,6 +168,18 @@ export function differencesIn(evidence: Evidence, stock: Stock, rooms: LivedRoom
   return found;
 }
 
+/** Whether a question bank has the exam rules and the answer keys that the evidence was graded with. */
+export function wasGradedWith(evidence: Evidence, { exams, items }: Stock): boolean {
+  const exam = exams.find(({ id }) => id === evidence.exam.id);
+  return (
+    exam !== undefined &&
+    hashOfExam(exam) === evidence.exam.hash &&
+    Object.entries(evidence.items).every(([id, hash]) =>
+      items.some((item) => item.id === id && hashOfItem(item) === hash),
+    )
+  );
+}
+
 /** Whether the tasks can be drawn again: in another release there may be more to draw from. */
 export const isOfThisStock = (evidence: Evidence, stock: Stock): boolean =>
   evidence.stock === hashOfStock(stock);

@@ -1,4 +1,3 @@
-import { stock } from 'virtual:items';
 import {
   type Evidence,
   evidenceSchema,
@@ -7,12 +6,14 @@ import {
   mark,
   numberOf,
   type Sitting,
+  type Stock,
 } from '#exam';
 import { parseLearnt, withAnswer } from '../practice/learnt.ts';
 import type { Keeper } from '../store/keeper.ts';
 import { type Shared, share } from '../store/shared.ts';
 import type { ExamPlace } from './exam-place.ts';
 import type { ExamRecord, RunningExam } from './exam-record.ts';
+import { bankOfExam } from './question-bank.ts';
 
 const keyOf = (number: string): string => `evidence:${number}`;
 
@@ -39,9 +40,11 @@ async function close(
   keeper: Keeper,
   place: Place,
   record: Shared<ExamRecord>,
-  { sitting, seenAt: finishedAt }: RunningExam,
+  running: RunningExam,
   begunAt: number,
 ): Promise<string> {
+  const { sitting, seenAt: finishedAt } = running;
+  const stock = await bankOfExam(running);
   const { exam, rooms: roomPlace } = place;
   const hasRooms = sitting.tasks.some((task) => task.kind === 'room' && task.begunAt !== null);
   // What lives through a run is fetched for those who have been in a room.
@@ -63,12 +66,12 @@ async function close(
   );
   // Nobody has to wait for this.
   void rooms?.forgetRooms(keeper, roomPlace, sitting);
-  void learnFrom(keeper, sitting);
+  void learnFrom(keeper, sitting, stock);
   return record.get().past.at(-1)?.number ?? number;
 }
 
 /** What was missed in an exam comes back in the practice. */
-async function learnFrom(keeper: Keeper, { tasks }: Sitting): Promise<void> {
+async function learnFrom(keeper: Keeper, { tasks }: Sitting, stock: Stock): Promise<void> {
   const now = new Date();
   const learnt = await share(keeper, 'practice', parseLearnt);
   await learnt.change((before) =>

@@ -15,6 +15,8 @@ import { type Shared, share } from '../store/shared.ts';
 /** An exam that somebody is in the middle of. */
 export interface RunningExam extends TimeUsed {
   readonly sitting: Sitting;
+  /** The digest of the question bank that the exam was drawn from. */
+  readonly bank?: string;
 }
 
 /** An exam that was marked; the rest is in its evidence. */
@@ -53,10 +55,10 @@ export function parseRecord(value: unknown): ExamRecord {
 
 function parseRunning(value: unknown): RunningExam | null {
   if (!isRecord(value)) return null;
-  const { usedMs, seenAt } = value;
+  const { usedMs, seenAt, bank } = value;
   const sitting = sittingSchema.safeParse(value['sitting']);
   if (!sitting.success || typeof usedMs !== 'number' || typeof seenAt !== 'number') return null;
-  return { sitting: sitting.data, usedMs, seenAt };
+  return { sitting: sitting.data, usedMs, seenAt, ...(typeof bank === 'string' ? { bank } : {}) };
 }
 
 /** The record with the time that has passed, and an act if there was one. When time is up the exam ends, whatever was done. */
@@ -67,5 +69,5 @@ export function afterTime(record: ExamRecord, exam: Exam, time: TimeUsed, act: A
   const usedMs = Math.min(limitOf(exam), Math.max(running.usedMs, time.usedMs));
   const done = usedMs === limitOf(exam) ? ({ act: 'finish' } as const) : act;
   const sitting = done === null ? running.sitting : afterAct(running.sitting, done, usedMs);
-  return { ...record, running: { sitting, usedMs, seenAt: time.seenAt } };
+  return { ...record, running: { ...running, sitting, usedMs, seenAt: time.seenAt } };
 }

@@ -2,7 +2,7 @@ import { stock } from 'virtual:items';
 import { loadLevel } from 'virtual:levels';
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Exam } from '#exam';
+import type { Exam, Stock } from '#exam';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services.ts';
 import { useLevelTexts } from '../shell/level-title.ts';
@@ -11,9 +11,11 @@ import { NoticePage } from '../shell/notice-page.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { useStore } from '../store/external-store.ts';
 import type { Shared } from '../store/shared.ts';
+import { readEvidence } from './close-exam.ts';
 import { type ExamPlace, ExamPlaceProvider } from './exam-place.ts';
 import { type ExamRecord, shareRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
+import { bankOfEvidence, bankOfExam } from './question-bank.ts';
 import { ResultPage } from './result-page.tsx';
 import { RunningPage } from './running-page.tsx';
 import { StartPage } from './start-page.tsx';
@@ -24,51 +26,74 @@ export function ExamScreen(props: { readonly examId: string; readonly page: read
   const { examId } = props;
   const [number, part = null] = props.page;
   const { keeper } = useServices();
-  const exam = stock.exams.find(({ id }) => id === examId);
   const record = usePromise(() => shareRecord(keeper, examId), examId);
-  if (exam === undefined) return <Missing />;
-  if (number !== undefined && number !== 'room')
-    return (
-      <Alone exam={exam} seed={null}>
-        <ResultPage {...{ number, part }} missing={<Missing />} />
-      </Alone>
-    );
+  if (number !== undefined && number !== 'room') return <Finished {...{ examId, number, part }} />;
   if (record === null) return <Loading />;
-  return <Present key={exam.id} {...{ exam, record }} isInRoom={number === 'room'} />;
+  return <Present key={examId} {...{ examId, record }} isInRoom={number === 'room'} />;
+}
+
+function Finished(props: { readonly examId: string; readonly number: string; readonly part: string | null }) {
+  const { examId, number, part } = props;
+  const { keeper } = useServices();
+  const found = usePromise(async () => {
+    const evidence = await readEvidence(keeper, number);
+    return { evidence, bank: evidence === null ? stock : await bankOfEvidence(evidence) };
+  }, number);
+  if (found === null) return <Loading />;
+  const { evidence, bank } = found;
+  const exam = bank.exams.find(({ id }) => id === examId);
+  if (exam === undefined || evidence?.exam.id !== examId) return <Missing />;
+  return (
+    <Alone {...{ exam, bank }} seed={null}>
+      <ResultPage {...{ evidence, number, part }} missing={<Missing />} />
+    </Alone>
+  );
 }
 
 function Present(props: {
-  readonly exam: Exam;
+  readonly examId: string;
   readonly record: Shared<ExamRecord>;
   readonly isInRoom: boolean;
 }) {
-  const { exam, record, isInRoom } = props;
+  const { examId, record, isInRoom } = props;
   const { running, begun } = useStore(record);
+  const bank = usePromise(
+    async () => (running === null ? stock : bankOfExam(running)),
+    `${running?.sitting.seed}`,
+  );
+  if (bank === null) return <Loading />;
+  const exam = bank.exams.find(({ id }) => id === examId);
+  if (exam === undefined) return <Missing />;
   if (running === null) return <StartPage exam={exam} record={record} />;
   return (
-    <Alone exam={exam} seed={running.sitting.seed}>
+    <Alone {...{ exam, bank }} seed={running.sitting.seed}>
       <RunningPage key={begun.at(-1)} {...{ exam, record, running, isInRoom }} />
     </Alone>
   );
 }
 
 /** The place of an exam that somebody takes alone: this browser has all of it. The seed is that of the running one. */
-function Alone(props: { readonly exam: Exam; readonly seed: number | null; readonly children: ReactNode }) {
-  const { exam, seed, children } = props;
+function Alone(props: {
+  readonly exam: Exam;
+  readonly bank: Stock;
+  readonly seed: number | null;
+  readonly children: ReactNode;
+}) {
+  const { exam, bank, seed, children } = props;
   const textsOf = useLevelTexts();
   const place = useMemo(
     (): Omit<ExamPlace, 'textOf'> => ({
       exam,
-      objectives: stock.objectives,
-      items: stock.items,
+      objectives: bank.objectives,
+      items: bank.items,
       pageOf: (...page) => examRoute(exam.id, ...page),
       wayOut: exam.saveAndReturn ? { screen: 'practice' } : null,
       rooms: { load: loadLevel, keyOf: (levelId) => `exam-room:${exam.id}:${seed}:${levelId}` },
     }),
-    [exam, seed],
+    [exam, bank, seed],
   );
   const textOf = (levelId: string) => {
-    const minutes = stock.rooms.find(({ level }) => level === levelId)?.minutes;
+    const minutes = bank.rooms.find(({ level }) => level === levelId)?.minutes;
     return { ...textsOf(levelId), ...(minutes === undefined ? {} : { minutes }) };
   };
   return <ExamPlaceProvider value={{ ...place, textOf }}>{children}</ExamPlaceProvider>;

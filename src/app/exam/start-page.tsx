@@ -11,6 +11,7 @@ import { useExamFacts, useMoment } from './exam-facts.ts';
 import type { ExamRecord, PastExam } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { MarkingRules } from './marking-rules.tsx';
+import { bankDigest } from './question-bank.ts';
 
 /** What applies in an exam, before it is begun, and earlier results. */
 export function StartPage({ exam, record }: { readonly exam: Exam; readonly record: Shared<ExamRecord> }) {
@@ -28,7 +29,11 @@ export function StartPage({ exam, record }: { readonly exam: Exam; readonly reco
     void record.change((before) =>
       before.running !== null || attemptsLeft(exam, before.begun, now).left === 0
         ? before
-        : { ...before, begun: [...before.begun, now], running: { sitting, usedMs: 0, seenAt: now } },
+        : {
+            ...before,
+            begun: [...before.begun, now],
+            running: { sitting, usedMs: 0, seenAt: now, bank: bankDigest(stock) },
+          },
     );
   };
   const { count, waitHours: hours } = exam.attempts;

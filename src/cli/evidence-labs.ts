@@ -1,0 +1,51 @@
+import { join } from 'node:path';
+import type { Evidence, RoomReport, Task } from '#exam';
+import { findPlayedLevel, replayRun } from '#released';
+import { openSave, recordRun, type SaveFile, segmentsOf } from '#session';
+import { builtInLevels, loadLevel } from './load-level.ts';
+
+export interface CheckedLab {
+  readonly id: string;
+  /** Null if the save is not a valid run of this task. */
+  readonly report: RoomReport | null;
+  readonly notes: readonly string[];
+}
+
+/**
+ * Replays a lab on the level and under the rules that it was played with. Returns null for a question or an unplayed lab.
+ *
+ * @param isTrusted the evidence has a valid signature, which vouches for the level stored in it
+ */
+export async function checkLab(
+  { rooms }: Evidence,
+  task: Task,
+  folder: string | undefined,
+  isTrusted: boolean,
+): Promise<CheckedLab | null> {
+  const { id } = task;
+  if (task.kind === 'item' || rooms[id] === undefined) return null;
+  const invalid = (reason: string): CheckedLab => ({ id, report: null, notes: [`Room ${id}: ${reason}`] });
+  const opened = openSave(rooms[id], () => null);
+  if (!opened.ok) return invalid(`its save cannot be opened: ${opened.error.code} ${opened.error.path}`);
+  const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as SaveFile;
+  if (save.levelId !== id || save.seed !== task.seed) return invalid('the run belongs to a different task.');
+  if (opened.value.takenBack() > 0) return invalid('an action was undone, which exams do not allow.');
+  const run = recordRun(save);
+  if (!run.entries.every(({ actor }) => actor.startsWith('trainee')))
+    return invalid('someone other than the candidate acted in it.');
+  const level = isTrusted ? save.level : await playedLevel(save, folder);
+  if (level === null) return invalid('its level does not match any known release.');
+  const replayed = await replayRun(level, task.seed, run);
+  if (!replayed.ok) return invalid(`its run cannot be replayed: ${replayed.error.why}`);
+  const rules = segmentsOf(run)
+    .map(({ simVersion }) => simVersion)
+    .join(', then ');
+  const notes = replayed.value.base === null ? [] : [`Room ${id}: replayed under rules ${rules}.`];
+  return { id, report: replayed.value.report(), notes };
+}
+
+function playedLevel(save: SaveFile, folder: string | undefined) {
+  const isBuiltIn = folder === undefined || builtInLevels().includes(save.levelId);
+  const current = loadLevel(isBuiltIn ? save.levelId : join(folder, 'levels', save.levelId));
+  return findPlayedLevel(current.ok ? current.value : null, save);
+}
