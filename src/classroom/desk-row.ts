@@ -1,5 +1,5 @@
 import { lostUserMs, totalUsers, usersWithoutMail } from '#domain/selectors';
-import type { Session } from '#session';
+import { fullLog, type Session } from '#session';
 
 /** What a trainer sees of a desk at a glance, read from its world. */
 export interface DeskRow {
@@ -32,12 +32,12 @@ export function deskRow(session: Session): DeskRow {
     withoutMail,
     served: users - withoutMail,
     users,
-    lostUserMs: lostUserMs(world),
+    lostUserMs: outcome === 'running' ? lostUserMs(world) : session.report().lostUserMs,
     objective: open?.id ?? null,
     met: met.size,
     objectives: objectives.length,
-    helped: session
-      .log()
-      .filter(({ actor, command }) => actor === 'instructor' && command.type !== 'injectFault').length,
+    helped: fullLog(session).filter(
+      ({ actor, command }) => actor === 'instructor' && command.type !== 'injectFault',
+    ).length,
   };
 }

@@ -1,5 +1,12 @@
 import { simVersion } from '#domain';
-import type { Session } from '#session';
+import {
+  FIRST_RECORDED_RULES,
+  fullLog,
+  type RecordedRun,
+  recordSession,
+  type Session,
+  truncateRun,
+} from '#session';
 import { type ClassTime, classTime } from './class-clock.ts';
 import {
   type Down,
@@ -19,9 +26,13 @@ export interface DeskMemory {
   readonly have: number;
   /** Attempts that were ended by beginning anew. */
   readonly restarts: number;
-  /** An earlier attempt that came to its end, until the server has all of it. */
+  /** Earlier attempts that the server has not fully acknowledged, oldest first. */
+  readonly unsent?: readonly AttemptLog[];
+  /** The single unsent attempt that release 8a3d0fce stored. */
   readonly ended?: LogMessage;
 }
+
+type AttemptLog = LogMessage & RecordedRun;
 
 /** The number of a run's attempt: going back in time ends one, since what the server has can only grow. */
 export function attemptOf({ restarts }: Pick<DeskMemory, 'restarts'>, session: Session): number {
@@ -29,7 +40,7 @@ export function attemptOf({ restarts }: Pick<DeskMemory, 'restarts'>, session: S
 }
 
 /** Characters of a message that are not entries. */
-const ENVELOPE = 1000;
+const ENVELOPE = 2000;
 
 /** As many entries from the first on as fit into one message. */
 function fitting(entries: readonly LogEntry[]): readonly LogEntry[] {
@@ -50,7 +61,7 @@ export class Desk {
   isLent = false;
   isAsked = false;
   hints = 0;
-  private kept: DeskMemory;
+  private kept: Required<Omit<DeskMemory, 'ended'>>;
   private aheadMs = 0;
   private readonly onOrders: (orders: readonly Order[]) => void;
   private readonly now: () => number;
@@ -66,7 +77,10 @@ export class Desk {
     now: () => number,
   ) {
     this.session = session;
-    this.kept = memory;
+    const { orders, have, restarts, ended } = memory;
+    const unsent =
+      memory.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES }]);
+    this.kept = { orders, have, restarts, unsent };
     this.onOrders = onOrders;
     this.now = now;
     this.timed = new ObeyingSession(session, () => this.kept.orders);
@@ -104,44 +118,42 @@ export class Desk {
     return attemptOf(this.kept, this.session);
   }
 
-  /** What the next attempt begins with. A run that has ended goes along, since it counts. */
+  /** The memory for the next attempt. The current attempt is queued, so that restarting offline cannot erase it. */
   memoryAnew(): DeskMemory {
-    const isOver = this.session.frame().world.goal.outcome !== 'running';
-    return { ...this.kept, restarts: this.attempt(), ...(isOver ? { ended: this.whole() } : {}) };
+    return { ...this.kept, restarts: this.attempt(), unsent: [...this.kept.unsent, this.whole()] };
   }
 
-  /** The server has answered news: this much is on its disk. */
+  /** Records how much the server has committed. */
   acknowledge(kept: Kept): void {
-    const { ended, ...rest } = this.kept;
-    if (ended === undefined || kept.attempt < ended.attempt) return;
-    if (kept.attempt > ended.attempt || kept.seq >= ended.entries.length) this.kept = rest;
+    const unsent = this.kept.unsent.filter(
+      ({ attempt, entries }) =>
+        attempt > kept.attempt || (attempt === kept.attempt && entries.length > kept.seq),
+    );
+    this.kept = { ...this.kept, unsent };
   }
 
   hasDeedsAfter(kept: Kept): boolean {
-    return this.kept.ended !== undefined || this.session.log().length > seenOf(kept, this.attempt());
+    return this.kept.unsent.length > 0 || fullLog(this.session).length > seenOf(kept, this.attempt());
   }
 
-  /** What the server has not got; always something, since a desk also tells that it is there. */
+  /** The next message for the server. With no new entries, it serves as a heartbeat. */
   news(kept: Kept): LogMessage {
-    const whole = this.kept.ended ?? this.whole();
+    const whole = this.kept.unsent[0] ?? this.whole();
     const seen = seenOf(kept, whole.attempt);
-    const waiting = whole.entries.slice(seen);
-    const entries = fitting(waiting);
-    const piece = { ...whole, from: seen + 1, entries };
-    return entries.length === waiting.length ? piece : { ...piece, now: entries.at(-1)?.at ?? 0, hash: null };
+    const entries = fitting(whole.entries.slice(seen));
+    const { earlier: _, ...message } = whole;
+    return { ...message, ...truncateRun(whole, seen + entries.length), from: seen + 1, entries };
   }
 
-  /** All of this attempt, however long. */
-  private whole(): LogMessage {
-    const { session } = this;
+  /** The entire current attempt. */
+  private whole(): AttemptLog {
     return {
       t: 'log',
       attempt: this.attempt(),
       from: 1,
-      entries: session.log(),
+      ...recordSession(this.session),
+      isFinished: this.session.frame().world.goal.outcome !== 'running',
       have: this.kept.have,
-      now: session.frame().world.now,
-      hash: session.hash(),
       hints: this.hints,
       isHandRaised: this.isHandRaised,
       isLent: this.isLent,

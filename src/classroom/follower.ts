@@ -1,48 +1,45 @@
-import { err, ms, ok, type Result } from '#kernel';
+import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { createSession, type Session } from '#session';
-import { type Deed, deedsIn, tickOff } from './given-orders.ts';
+import { createSession, replaySegment, type Session } from '#session';
+import { deedsIn, tickOff } from './given-orders.ts';
 import type { Doubt, LogEntry, Order } from './messages.ts';
 
-/** Lives through the log of a desk as it comes in. Nothing that a browser says is believed without it. */
+/** Replays a trainee's log as it arrives, and checks that each command came from someone entitled to issue it. */
 export class Follower {
   readonly session: Session;
-  /** Numbers of the trainer's orders that were lived through. */
+  /** The numbers of the instructor's orders that have appeared in the log. */
   private readonly given = new Set<number>();
 
-  constructor(level: CompiledLevel, seed: number) {
-    this.session = createSession({ level, seed });
+  /** @param session for a migrated run, the session at the point of migration */
+  constructor(level: CompiledLevel, seed: number, session = createSession({ level, seed })) {
+    this.session = session;
   }
 
   /**
-   * Goes on with further entries and then up to an instant, at which the world must have this hash.
+   * Applies further entries, then advances to `end.now`, where the world must have `end.hash`. Entries from before a
+   * migration are already part of the session, so only their authors are checked.
    *
-   * @param orders all that this seat has been given
+   * @param orders every order addressed to this seat
    */
   take(
     entries: readonly LogEntry[],
     orders: readonly Order[],
-    { now, hash }: { readonly now: number; readonly hash: string | null },
+    end: { readonly now: number; readonly hash: string | null },
   ): Result<Session, Doubt> {
-    const deeds = deedsIn(orders);
-    for (const entry of entries) {
-      const why = this.live(entry, deeds);
-      if (why !== null) return err({ seq: entry.seq, why });
-    }
-    if (now < this.session.frame().world.now) return err({ seq: null, why: 'hash' });
-    this.session.advanceTo(ms(now));
-    return hash === null || this.session.hash() === hash ? ok(this.session) : err({ seq: null, why: 'hash' });
-  }
-
-  private live({ seq, at, actor, command }: LogEntry, deeds: readonly Deed[]): Doubt['why'] | null {
-    const { session } = this;
-    if (seq !== session.log().length + 1) return 'order';
-    if (at < session.frame().world.now) return 'time';
-    if (actor === 'instructor') {
-      if (!tickOff({ at, command }, deeds, this.given)) return 'notGiven';
-    } else if (!actor.startsWith('trainee:')) return 'notGiven';
-    session.advanceTo(ms(at));
-    session.submit(command, actor);
-    return session.log().length === seq ? null : 'command';
+    const commands = deedsIn(orders);
+    const unauthorized = entries.find((entry) =>
+      entry.actor === 'instructor'
+        ? !tickOff(entry, commands, this.given)
+        : !entry.actor.startsWith('trainee:'),
+    );
+    if (unauthorized !== undefined) return err({ seq: unauthorized.seq, why: 'notGiven' });
+    const offset = this.session.base?.history?.entries.length ?? 0;
+    const failure = replaySegment(
+      this.session,
+      entries.filter(({ seq }) => seq > offset),
+      end,
+      offset,
+    );
+    return failure === null ? ok(this.session) : err(failure);
   }
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
-import type { Command, FaultKind, FaultTarget } from '#domain';
+import type { Command, FaultKind, FaultTarget, Medal } from '#domain';
 import type { Envelope } from '#kernel';
+import type { ReplayFailure } from '#session';
 import type { DeskRow } from './desk-row.ts';
 
 /** Longest message on the line, in characters; a longer log is sent in pieces. */
@@ -73,6 +74,18 @@ export const entrySchema = z.strictObject({
   command,
 });
 
+/** The rules versions of a run; see `RecordedRun`. Clients from before versioned runs send neither field. */
+export const rulesFields = {
+  simVersion: z.exactOptional(count),
+  earlier: z.optional(
+    z.readonly(
+      z
+        .array(z.strictObject({ simVersion: count, seq: count, now: count, hash: z.nullable(hash) }))
+        .check(z.maxLength(100)),
+    ),
+  ),
+};
+
 /** What a desk tells of itself besides its log. */
 const stateFields = {
   /** Simulated instant that it has reached, and the hash of its world then. */
@@ -100,12 +113,15 @@ export const upSchema = z.discriminatedUnion('t', [
   z.strictObject({
     t: z.literal('log'),
     /** Counts from 1: going back in time begins a new attempt with a log of its own. */
-    attempt: z.int().check(z.positive()),
+    attempt: z.int32().check(z.positive()),
     /** Number of the first entry. */
     from: z.int().check(z.positive()),
     entries: z.array(entrySchema),
     have: count,
     ...stateFields,
+    ...rulesFields,
+    /** Prompts the server to verify the run and store its result, even if no instructor is watching. */
+    isFinished: z.optional(z.boolean()),
   }),
 ]);
 type Parsed = z.infer<typeof upSchema>;
@@ -143,6 +159,10 @@ export interface ClassSettings {
   readonly title: string;
   readonly levelId: string;
   readonly levelHash: string;
+  /** A digest of the whole level, including its id, texts and solution. Absent in classes from release 8a3d0fce. */
+  readonly levelDigest?: string;
+  /** The rules version when the class was created. No run may claim an older one. */
+  readonly simVersion?: number;
   /** What the level is called, by language. */
   readonly levelTitles: Readonly<Record<string, string>>;
   /** The same room for everybody, or each his own. */
@@ -153,12 +173,17 @@ export interface ClassSettings {
   readonly exam?: { readonly keptUntil: number };
 }
 
+/** The key under which the server stores the class's level. */
+export const levelKeyOf = ({ levelDigest, levelHash }: ClassSettings): string => levelDigest ?? levelHash;
+
 /** A class as the server keeps it. */
 export interface ClassRecord {
   readonly id: string;
   readonly pin: string;
   /** Wall-clock ms. */
   readonly created: number;
+  /** Admission is closed to new trainees. */
+  readonly isLocked?: true;
   readonly settings: ClassSettings;
 }
 
@@ -177,7 +202,22 @@ export type LogEntry = Envelope<Command>;
 export interface Doubt {
   /** The first entry that is not as it must be; null when the world at the end is another one. */
   readonly seq: number | null;
-  readonly why: 'order' | 'time' | 'command' | 'notGiven' | 'hash';
+  readonly why: ReplayFailure['why'] | 'notGiven';
+}
+
+/** The server's verification of one attempt. */
+export interface AttemptResult {
+  readonly attempt: number;
+  /** The rules under which the attempt was last played. */
+  readonly simVersion: number;
+  /** The state that the replay reached, or null if it could not start. */
+  readonly row: DeskRow | null;
+  readonly doubt: Doubt | null;
+  /** Null if verification failed: such an attempt has no score, rather than a score of 0. */
+  readonly score: { readonly points: number; readonly medal: Medal } | null;
+  /** The number of faults that the instructor injected. */
+  readonly faults: number;
+  readonly hints: number;
 }
 
 /** What a trainer sees of a desk. What stands in `row` was found by living through the log. */
@@ -198,6 +238,8 @@ export interface DeskOverview {
   readonly have: number;
   readonly row: DeskRow | null;
   readonly doubt: Doubt | null;
+  /** Every attempt, oldest first. The last one is the current attempt. */
+  readonly attempts: readonly AttemptResult[];
 }
 
 /** What a trainer asks for when he makes a class. */
@@ -223,6 +265,12 @@ export const joinSchema = z.strictObject({
 export const nameSchema = z.strictObject({ name: lineOf(LONGEST_NAME) });
 
 export const passwordSchema = z.strictObject({ password: z.string().check(z.maxLength(100)) });
+export const MIN_PASSWORD_LENGTH = 8;
+export const newPasswordSchema = z
+  .string()
+  .check(z.trim(), z.minLength(MIN_PASSWORD_LENGTH), z.maxLength(100));
+export const passwordChangeSchema = z.extend(passwordSchema, { newPassword: newPasswordSchema });
+export const admissionSchema = z.strictObject({ isLocked: z.boolean() });
 /** For which desks a trainer asks; none: for all. */
 export const seatsSchema = z.strictObject({ seats: z.array(id).check(z.maxLength(2000)) });
 

@@ -1,5 +1,5 @@
 import { ms, type SimTime } from '#kernel';
-import type { Session, Timed } from '#session';
+import { fullLog, type Session, type Timed } from '#session';
 import { type Deed, deedsIn, givenIn } from './given-orders.ts';
 import type { Order } from './messages.ts';
 
@@ -57,7 +57,7 @@ export class ObeyingSession implements Timed {
     const orders = this.orders();
     if (this.known?.orders !== orders) this.known = { orders, deeds: deedsIn(orders) };
     const { deeds } = this.known;
-    this.given ??= givenIn(this.session.log(), deeds);
+    this.given ??= givenIn(fullLog(this.session), deeds);
     const { given } = this;
     return deeds.find(({ n, isWithdrawn }) => !isWithdrawn && !given.has(n)) ?? null;
   }

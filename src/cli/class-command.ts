@@ -1,24 +1,78 @@
-import { Command } from 'commander';
+import { isIP } from 'node:net';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import type { ClassOptions } from './class.ts';
+import type { StorageOptions } from './class-storage.ts';
 import { parsePort } from './option-parsers.ts';
 import type { Invocation } from './run-command.ts';
 
-export function classCommand(invocation: Invocation): Command {
-  return new Command('class')
-    .summary('start the class server')
-    .description(
-      'Starts the class server. It needs no internet connection. If the data folder contains lti.json, learning platforms can launch levels on this server; see docs/lms.md.',
-    )
-    .option('--port <number>', 'port to listen on', parsePort, 8080)
-    .option('--host <address>', 'address to listen on (default: all network interfaces)')
+const withStorageOptions = (command: Command): Command =>
+  command
     .option('--data <folder>', 'data folder (default: .cluster-room in your home folder)')
     .option(
       '--postgres <url>',
-      'store classes in a PostgreSQL database, which several servers can share: postgres://user:password@host/database',
+      'use a PostgreSQL database, which several servers can share: postgres://user:password@host/database',
+    );
+
+function isProxyAddress(text: string): boolean {
+  const [, address = '', prefix = '1'] = /^([^/]+)(?:\/([1-9]\d*))?$/.exec(text) ?? [];
+  const family = isIP(address);
+  return text === 'loopback' || (family !== 0 && Number(prefix) <= (family === 4 ? 32 : 128));
+}
+
+function parseProxies(text: string): number | readonly string[] {
+  if (/^\d$/.test(text)) return Number(text);
+  const addresses = text.split(',').map((address) => address.trim());
+  if (addresses.every(isProxyAddress)) return addresses;
+  throw new InvalidArgumentError(
+    'Use the number of proxies, or their IP addresses or subnets separated by commas.',
+  );
+}
+
+export function classCommand(invocation: Invocation): Command {
+  const command = withStorageOptions(new Command('class'))
+    .summary('start or maintain the class server')
+    .description(
+      'Starts the class server. It needs no internet connection; see docs/server.md. If the data folder contains lti.json, learning platforms can launch levels on this server; see docs/lms.md.',
+    )
+    .option('--port <number>', 'port to listen on', parsePort, 8080)
+    .option('--host <address>', 'address to listen on (default: all network interfaces)')
+    .addOption(
+      new Option(
+        '--trust-proxy [proxies]',
+        'read client addresses from X-Forwarded-For; takes the number of reverse proxies or their addresses',
+      )
+        .preset('1')
+        .argParser(parseProxies),
+    )
+    .addOption(
+      new Option('--log-level <level>', 'log detail; "info" includes every request')
+        .choices(['error', 'warn', 'info'])
+        .default('warn'),
     )
     .option('--no-open', 'do not open the browser')
     .action(async (options: ClassOptions) => {
       const { serveClass } = await import('./class.ts');
       invocation.exitCode = await serveClass(options, invocation.output);
+    });
+  addMaintenanceCommands(command, invocation);
+  return command;
+}
+
+function addMaintenanceCommands(parent: Command, invocation: Invocation): void {
+  const tasks = () => import('./class-maintenance.ts');
+  withStorageOptions(parent.command('backup <file>'))
+    .description('back up the database and custom content; the server can keep running')
+    .action(async (file: string, options: StorageOptions) => {
+      invocation.exitCode = await (await tasks()).backUp(file, options, invocation.output);
+    });
+  withStorageOptions(parent.command('restore <file>'))
+    .description('restore a backup into a new data folder or an empty PostgreSQL database')
+    .action(async (file: string, options: StorageOptions) => {
+      invocation.exitCode = await (await tasks()).restore(file, options, invocation.output);
+    });
+  withStorageOptions(parent.command('reset-password'))
+    .description('generate a new instructor password and sign out all instructor sessions')
+    .action(async (options: StorageOptions) => {
+      invocation.exitCode = await (await tasks()).resetPassword(options, invocation.output);
     });
 }

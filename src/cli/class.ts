@@ -1,19 +1,19 @@
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
-import { homedir, networkInterfaces } from 'node:os';
-import { basename, extname, join, resolve } from 'node:path';
+import { existsSync, readdirSync } from 'node:fs';
+import { networkInterfaces } from 'node:os';
+import { basename, extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import open from 'open';
 import type { CompiledLevel } from '#levels';
 import {
   type ClassServer,
   ClassStore,
+  type HttpOptions,
   JudgeProcess,
   type LtiSettings,
   makeClassServer,
-  openPostgres,
-  openSqlite,
   toolAddresses,
 } from '#server';
+import { dataFolderOf, type StorageOptions, withStorage } from './class-storage.ts';
 import { classFiles } from './game-server.ts';
 import { examSource } from './items/exam-source.ts';
 import { builtInLevels, loadLevel } from './load-level.ts';
@@ -22,12 +22,11 @@ import { exitCodes, type Output, reportLevelErrors, reportUsage, type UsageError
 
 /** Everybody in the room has to reach it. */
 const EVERYWHERE = '0.0.0.0';
+const SHUTDOWN_TIMEOUT_MS = 20_000;
 
-export interface ClassOptions {
+export interface ClassOptions extends StorageOptions, Pick<HttpOptions, 'trustProxy' | 'logLevel'> {
   readonly port: number;
   readonly host?: string;
-  readonly data?: string;
-  readonly postgres?: string;
   readonly open: boolean;
 }
 
@@ -88,47 +87,75 @@ async function listen({ app }: ClassServer, port: number, host: string): Promise
       EACCES: { message: `Port ${port} may not be used here.`, remedy: 'Choose one above 1023: --port N.' },
       EADDRNOTAVAIL: { message: `${host} is no address of this computer.`, remedy: 'Leave out --host.' },
     };
-    const known = reasons[code ?? ''];
-    if (known === undefined) throw error;
-    return known;
+    return (
+      reasons[code ?? ''] ?? {
+        message: `The server cannot listen on ${host}:${port} (${code}).`,
+        remedy: 'Check --host and --port.',
+      }
+    );
   }
 }
 
-/** Serves classes until it is interrupted; gives the exit code when there is nothing to serve. */
+/** Finishes pending writes and closes the database when the process is asked to stop. */
+function closeOnSignals(server: ClassServer): void {
+  let isClosing = false;
+  const fail = (error: unknown) => {
+    server.app.log.error(
+      { err: error },
+      'The server did not shut down cleanly; acknowledged data is recovered at the next start',
+    );
+    process.exit(1);
+  };
+  // `npx` forwards Ctrl+C, so the same signal can arrive twice.
+  const close = () => {
+    if (isClosing) return;
+    isClosing = true;
+    setTimeout(() => fail(new Error('Timed out')), SHUTDOWN_TIMEOUT_MS);
+    server.close().then(() => process.exit(), fail);
+  };
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, close);
+}
+
+function signInText({ password }: ClassServer): string {
+  return password === ''
+    ? 'Forgot your password? Run "cluster-room class reset-password" with the same --data or --postgres option.'
+    : `Sign in with the password ${password} and write it down. It is shown only once.`;
+}
+
+/** Starts the class server, which runs until it is interrupted. Returns the exit code. */
 export async function serveClass(options: ClassOptions, output: Output): Promise<number> {
-  const { port, host = EVERYWHERE } = options;
-  const folder = resolve(options.data ?? join(homedir(), '.cluster-room'));
-  const lti = readLtiFile(folder, output);
-  if (!lti.ok) return lti.error;
-  const { postgres } = options;
-  if (postgres === undefined) mkdirSync(folder, { recursive: true });
-  const database =
-    postgres === undefined ? openSqlite(join(folder, 'classes.db')) : await openPostgres(postgres);
-  const levels = levelsIn(join(folder, 'levels'), output);
-  const server = await makeClassServer({
-    store: await ClassStore.open(database),
-    // The same file as source and in the package.
-    judge: new JudgeProcess(fileURLToPath(new URL(`./judge${extname(import.meta.url)}`, import.meta.url))),
-    serveFile: classFiles(),
-    levels,
-    exams: examSource(folder, (id) => courseLevel(id) ?? levels.load(id), output),
-    lti: lti.value && {
-      settings: lti.value,
-      loadLevel: (id) => levels.load(id) ?? courseLevel(id),
-      tell: output.error,
-    },
-    report: (error) => output.error(error.stack ?? error.message),
+  const { port, host = EVERYWHERE, trustProxy, logLevel } = options;
+  const folder = dataFolderOf(options);
+  return withStorage(options, 'exclusive', output, async (database) => {
+    const lti = readLtiFile(folder, output);
+    if (!lti.ok) return database.close().then(() => lti.error);
+    const custom = levelsIn(join(folder, 'levels'), output);
+    const load = (id: string) => (custom.ids().includes(id) ? custom.load(id) : courseLevel(id));
+    const server = await makeClassServer({
+      store: await ClassStore.open(database),
+      // The extension is .ts in the sources and .js in the package.
+      judge: new JudgeProcess(fileURLToPath(new URL(`./judge${extname(import.meta.url)}`, import.meta.url))),
+      serveFile: classFiles(),
+      levels: { ids: custom.ids, load },
+      exams: examSource(folder, (id) => courseLevel(id) ?? custom.load(id), output),
+      lti: lti.value && { settings: lti.value, loadLevel: load, tell: output.error },
+      trustProxy,
+      logLevel,
+    });
+    const problem = await listen(server, port, host);
+    if (problem !== null) {
+      await server.close();
+      if (server.password !== '') output.line(signInText(server));
+      return reportUsage(output, problem);
+    }
+    closeOnSignals(server);
+    const addresses = addressesOf(host, port);
+    const instructorPage = `${addresses[0]}#/trainer`;
+    output.line(`For the class:   ${addresses.join('  or  ')}
+For the trainer: ${instructorPage}
+${signInText(server)}${lti.value === null ? '' : ltiText(lti.value)}
+Classes are stored in ${options.postgres === undefined ? folder : 'PostgreSQL'}. Press Ctrl+C to stop the server.`);
+    if (options.open) await open(instructorPage).catch(() => {});
+    return exitCodes.ok;
   });
-  const problem = await listen(server, port, host);
-  if (problem !== null) {
-    await server.close();
-    return reportUsage(output, problem);
-  }
-  const addresses = addressesOf(host, port);
-  const [first = ''] = addresses;
-  output.line(`For the class:   ${addresses.join('  or  ')}
-For the trainer: ${first}#/trainer   password ${server.password}${lti.value === null ? '' : ltiText(lti.value)}
-Ctrl+C ends it. Classes are kept in ${postgres === undefined ? folder : 'PostgreSQL'}.`);
-  if (options.open) await open(`${first}#/trainer`).catch(() => {});
-  return exitCodes.ok;
 }

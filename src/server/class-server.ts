@@ -1,8 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import fastify, { type FastifyInstance } from 'fastify';
+import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
 import { LONGEST_MESSAGE } from '#classroom';
+import { addAccountRoutes, requireInstructor } from './account-routes.ts';
+import { Attempts } from './attempts.ts';
 import { Desks } from './desks.ts';
 import { addCandidateRoutes } from './exam/candidate-routes.ts';
 import { addCertificateRoutes } from './exam/certificate-routes.ts';
@@ -12,17 +14,18 @@ import type { ExamSource } from './exam/full-paper.ts';
 import { HeldExams } from './exam/held-exams.ts';
 import { Marks } from './exam/marks.ts';
 import { signingKey } from './exam/signing.ts';
-import { Guard } from './guard.ts';
+import { addHealthRoute } from './health.ts';
+import { createHttpApp, type HttpOptions } from './http-app.ts';
+import { InstructorAccount } from './instructor-account.ts';
 import type { JudgeProcess } from './judge/judge-process.ts';
 import { addLtiRoutes, type LtiParts } from './lti/lti-routes.ts';
 import { Overview } from './overview.ts';
-import { answerProblem } from './requests.ts';
 import { addSeatRoutes } from './seat-routes.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { addClassRoutes, addDeskRoutes, type Levels } from './trainer-routes.ts';
 
 /** What the server needs of the world outside. */
-export interface ClassServerParts {
+export interface ClassServerParts extends HttpOptions {
   readonly store: ClassStore;
   readonly judge: JudgeProcess;
   /** Serves the built game. */
@@ -33,51 +36,55 @@ export interface ClassServerParts {
   readonly now?: () => number;
   /** Learning platforms that launch levels here. */
   readonly lti?: LtiParts | null;
-  /** Tells whoever runs the server what it could not do. */
-  readonly report: (error: Error) => void;
 }
 
 export interface ClassServer {
   readonly app: FastifyInstance;
-  /** What the trainer types to get to his desk. */
+  /** The instructor password if this start generated or first hashed it. Otherwise empty, because only a hash is stored. */
   readonly password: string;
   close(): Promise<void>;
 }
 
-const LOOK_FOR_OLD_MS = 3_600_000;
+const CLEANUP_INTERVAL_MS = 10 * 60_000;
 
 /** The class server: pages, requests and the lines to the desks, all on one port. */
 export async function makeClassServer(parts: ClassServerParts): Promise<ClassServer> {
-  const { store, judge, serveFile, levels, lti, report, now = Date.now } = parts;
-  const guard = await Guard.open(store);
-  const desks = new Desks(store);
-  const overview = new Overview(store, judge);
+  const { store, judge, serveFile, levels, lti, now = Date.now } = parts;
+  const app = createHttpApp(parts);
+  const account = new InstructorAccount(store.database);
+  const attempts = new Attempts(store, judge, app.log);
+  const overview = new Overview(store, judge, attempts);
   const exams = new HeldExams(new ExamStore(store.database), now);
   const key = await signingKey(store);
-  const marks = new Marks(exams, judge, key);
-  const app = fastify({ bodyLimit: LONGEST_MESSAGE, forceCloseConnections: true });
-  app.setErrorHandler(answerProblem(report));
+  const marks = new Marks(exams, judge, key, app.log);
   app.setNotFoundHandler((request, reply) => {
     reply.hijack();
     serveFile(request.raw, reply.raw);
   });
   app.get('/class/about', async () => ({ classServer: 1 }));
-  app.post('/class/trainer', async (request) => guard.logOn(request));
-  addSeatRoutes(app, store, guard, exams);
+  addHealthRoute(app, store.database);
+  addAccountRoutes(app, account);
+  addSeatRoutes(app, store, exams);
   addCandidateRoutes(app, store, exams, marks);
-  addCertificateRoutes(app, store, guard, { exams, marks, key });
+  addCertificateRoutes(app, store, { exams, marks, key });
   await app.register(
     async (trainer) => {
-      trainer.addHook('onRequest', guard.trainersOnly);
+      trainer.addHook('onRequest', requireInstructor(account));
       addClassRoutes(trainer, store, overview, levels);
-      addDeskRoutes(trainer, store, overview);
+      addDeskRoutes(trainer, store);
       addExamDeskRoutes(trainer, store, exams, marks, parts.exams);
     },
     { prefix: '/class/trainer' },
   );
 
+  const password = (await account.initialize()) ?? '';
   const endLti = lti && (await addLtiRoutes(app, store, overview, lti));
 
+  const desks = new Desks(store, app.log, (seat, state) => {
+    attempts
+      .through(seat, state)
+      .catch((error: unknown) => app.log.warn({ err: error }, 'Verifying a result was postponed'));
+  });
   const sockets = new WebSocketServer({ noServer: true, maxPayload: 4 * LONGEST_MESSAGE });
   app.server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
     if (request.url === '/class/line')
@@ -85,17 +92,23 @@ export async function makeClassServer(parts: ClassServerParts): Promise<ClassSer
     else socket.destroy();
   });
 
-  const forgetOld = () => store.removeOldClasses(Date.now()).catch(report);
-  await forgetOld();
-  const cleaning = setInterval(() => void forgetOld(), LOOK_FOR_OLD_MS);
+  const cleanUp = async () => {
+    attempts.evictIdle();
+    await store
+      .removeOldClasses(Date.now())
+      .catch((error: unknown) => app.log.error({ err: error }, 'Expired classes could not be deleted'));
+  };
+  await cleanUp();
+  const cleaning = setInterval(() => void cleanUp(), CLEANUP_INTERVAL_MS);
 
   return {
     app,
-    password: guard.password,
+    password,
     async close() {
       clearInterval(cleaning);
-      desks.close();
       sockets.close();
+      for (const socket of sockets.clients) socket.terminate();
+      await desks.close();
       await endLti?.();
       await app.close();
       await judge.close();

@@ -1,3 +1,4 @@
+import type { FastifyBaseLogger } from 'fastify';
 import type { WebSocket } from 'ws';
 import {
   type Down,
@@ -10,7 +11,7 @@ import {
 } from '#classroom';
 import { simVersion } from '#domain';
 import { hashOfToken, newId } from './secrets.ts';
-import type { ClassStore, Piece } from './store/class-store.ts';
+import type { ClassStore, DeskState, Piece } from './store/class-store.ts';
 
 /** Pieces that arrive within this time go to the disk together. */
 const GATHER_MS = 15;
@@ -37,12 +38,22 @@ export class Desks {
   private waiting: { readonly line: Line; readonly piece: Piece }[] = [];
   private writing: Promise<void> | null = null;
   private readonly pulse: ReturnType<typeof setInterval>;
+  private readonly log: FastifyBaseLogger;
+  private readonly onAttemptEnded: (seat: Seat, state: DeskState) => void;
 
-  constructor(store: ClassStore) {
+  constructor(
+    store: ClassStore,
+    log: FastifyBaseLogger,
+    onAttemptEnded: (seat: Seat, state: DeskState) => void,
+  ) {
     this.store = store;
+    this.log = log;
+    this.onAttemptEnded = onAttemptEnded;
     store.database.onNews((news) => {
       const [topic, subject = '', detail] = news.split(' ');
-      if (topic === 'orders') void this.sendOrders(subject).catch(() => this.hangUp(subject));
+      if (topic === 'orders') this.deliverOrders(subject);
+      // Notifications were missed. Reconnecting revalidates each seat and fetches its outstanding orders.
+      if (topic === 'reconnected') this.disconnectAll();
       if (topic === 'line') this.giveWay(subject, detail ?? '');
     });
     this.pulse = setInterval(() => this.checkPulse(), SILENT_MS / 3);
@@ -63,7 +74,12 @@ export class Desks {
     let last = Promise.resolve();
     socket.on('message', (data) => {
       line.heard = Date.now();
-      last = last.then(() => this.hear(line, String(data))).catch(() => socket.close(1011));
+      last = last
+        .then(() => this.hear(line, String(data)))
+        .catch((error: unknown) => {
+          this.log.warn({ err: error }, 'A trainee could not be connected and will retry');
+          socket.close(1011);
+        });
     });
     socket.on('pong', () => {
       line.heard = Date.now();
@@ -74,8 +90,14 @@ export class Desks {
     socket.on('error', () => socket.terminate());
   }
 
-  close(): void {
+  /** Disconnects the desks and waits until everything received has been written. */
+  async close(): Promise<void> {
     clearInterval(this.pulse);
+    this.disconnectAll();
+    while (this.writing !== null) await this.writing;
+  }
+
+  private disconnectAll(): void {
     for (const { socket } of this.lines.values()) socket.terminate();
   }
 
@@ -87,7 +109,8 @@ export class Desks {
     }
     if (message.data.t === 'hello') await this.greet(line, message.data);
     else if (line.seat === null) line.socket.close(1008, 'no hello');
-    else this.take(line, line.seat, message.data as unknown as LogMessage);
+    else if (line.socket.readyState === line.socket.OPEN)
+      this.take(line, line.seat, message.data as unknown as LogMessage);
   }
 
   private async greet(
@@ -100,6 +123,7 @@ export class Desks {
     line.seat = seat;
     line.sent = hello.have;
     line.kept = await this.store.kept(seat.id);
+    if (line.socket.readyState !== line.socket.OPEN) return;
     // An older line may be here, or end at another process.
     this.giveWay(seat.id, line.id);
     this.lines.set(seat.id, line);
@@ -123,6 +147,7 @@ export class Desks {
     if (newer.some(({ actor }) => actor !== 'instructor')) line.acted = line.heard;
     const { heard, acted } = line;
     const piece = {
+      simVersion,
       ...state,
       seat: seat.id,
       classId: seat.classId,
@@ -143,13 +168,28 @@ export class Desks {
     this.waiting = [];
     try {
       await this.store.addPieces(gathered.map(({ piece }) => piece));
-      for (const { line, piece } of gathered)
+      for (const { line, piece } of gathered) {
         send(line, { t: 'kept', attempt: piece.attempt, seq: piece.seq });
-    } catch {
-      // The desks keep theirs, call again, and are told what is here.
-      for (const { line } of gathered) line.socket.close(1013, 'not kept');
+        if (line.seat !== null && (piece.isFinished || piece.isAnew)) this.onAttemptEnded(line.seat, piece);
+      }
+    } catch (error) {
+      const failed = new Set(gathered.map(({ line }) => line));
+      this.log.error(
+        { err: error, trainees: failed.size },
+        'Progress could not be saved; the browsers will resend it',
+      );
+      // Storing later chunks from these connections would leave a gap in the log.
+      this.waiting = this.waiting.filter(({ line }) => !failed.has(line));
+      for (const { socket } of failed) socket.close(1013, 'not kept');
     }
     this.writing = this.waiting.length > 0 ? this.write() : null;
+  }
+
+  private deliverOrders(classId: string): void {
+    this.sendOrders(classId).catch((error: unknown) => {
+      this.log.warn({ err: error, classId }, 'Orders could not be read; the browsers will reconnect');
+      this.hangUp(classId);
+    });
   }
 
   private async sendOrders(classId: string): Promise<void> {
@@ -205,6 +245,9 @@ export class Desks {
     for (const { socket, heard } of this.lines.values())
       if (Date.now() - heard > SILENT_MS) socket.terminate();
       else socket.ping();
+    // A server can fail between storing an order and announcing it.
+    const classIds = new Set([...this.lines.values()].flatMap(({ seat }) => seat?.classId ?? []));
+    for (const classId of classIds) this.deliverOrders(classId);
   }
 }
 

@@ -22,6 +22,11 @@ export class FailedTries {
   }
 
   add(address: string): void {
+    // The map is in order of age, so expired entries are at the front.
+    for (const [other, { since }] of this.tries) {
+      if (since + WINDOW_MS > this.now()) break;
+      this.tries.delete(other);
+    }
     const found = this.tries.get(address);
     if (found === undefined) this.tries.set(address, { count: 1, since: this.now() });
     else found.count += 1;

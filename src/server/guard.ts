@@ -1,53 +1,40 @@
 import type { FastifyRequest } from 'fastify';
-import { passwordSchema } from '#classroom';
 import { FailedTries } from './failed-tries.ts';
-import { Refusal, read, tokenOf } from './requests.ts';
-import { hashOfToken, isSame, newId, newPassword } from './secrets.ts';
-import type { ClassStore } from './store/class-store.ts';
+import { Refusal } from './requests.ts';
 
-/** Wrong PINs or passwords of one address in a minute. */
-const MOST_WRONG = 20;
+const MAX_FAILURES_PER_MINUTE = 20;
 
-/** Who may come in. Only wrong answers count against an address, since a class often shares one. */
+/**
+ * Limits wrong guesses at one kind of secret, by client address. Each kind has its own guard, so that mistyped PINs
+ * cannot lock out the instructor. Successful requests do not count, because a class often shares one address.
+ */
 export class Guard {
-  readonly password: string;
-  private readonly token: string;
-  private readonly wrong = new FailedTries(MOST_WRONG);
+  private readonly failures = new FailedTries(MAX_FAILURES_PER_MINUTE);
 
-  private constructor(password: string, secret: string) {
-    this.password = password;
-    // The same in each process, and after a new start.
-    this.token = hashOfToken(`trainer ${secret} ${password}`);
-  }
-
-  static async open(store: ClassStore): Promise<Guard> {
-    return new Guard(await store.fact('password', newPassword), await store.fact('secret', newId));
-  }
-
-  /** Refuses an address that has been wrong too often. */
-  admit({ ip }: FastifyRequest): void {
-    const wait = this.wrong.waitOf(ip);
-    if (wait > 0) throw new Refusal(429, 'tooManyTries', wait);
-  }
-
-  /** Counts a wrong try and refuses it. */
-  reject({ ip }: FastifyRequest, code: string): never {
-    this.wrong.add(ip);
+  /** Returns the result of `guess`. A result of null or false counts as a failure and is rejected with `code`. */
+  async check<T>(request: FastifyRequest, code: string, guess: () => Promise<T | null | false>): Promise<T> {
+    this.enforceLimit(request);
+    const result = await guess();
+    // Concurrent guesses may have reached the limit in the meantime.
+    this.enforceLimit(request);
+    if (result !== null && result !== false) return result;
+    const { ip, headers, socket } = request;
+    this.failures.add(ip);
+    if (this.failures.waitOf(ip) > 0) {
+      const isUntrustedProxy = headers['x-forwarded-for'] !== undefined && ip === socket.remoteAddress;
+      const hint = isUntrustedProxy
+        ? ' If it is your reverse proxy, start the server with --trust-proxy.'
+        : '';
+      request.log.warn(
+        { ip, code },
+        `An address is blocked for up to a minute after repeated failures.${hint}`,
+      );
+    }
     throw new Refusal(403, code);
   }
 
-  /** Gives a trainer his token for the password. */
-  logOn(request: FastifyRequest): { readonly token: string } {
-    this.admit(request);
-    const { password } = read(passwordSchema, request.body);
-    if (!isSame(password.trim().toLowerCase(), this.password)) this.reject(request, 'wrongPassword');
-    return { token: this.token };
+  private enforceLimit({ ip }: FastifyRequest): void {
+    const waitSeconds = this.failures.waitOf(ip);
+    if (waitSeconds > 0) throw new Refusal(429, 'tooManyTries', waitSeconds);
   }
-
-  /** Lets nobody but a trainer pass. */
-  readonly trainersOnly = async (request: FastifyRequest): Promise<void> => {
-    if (isSame(tokenOf(request), this.token)) return;
-    this.admit(request);
-    this.reject(request, 'notTrainer');
-  };
 }

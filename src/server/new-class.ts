@@ -1,7 +1,14 @@
+import { createHash } from 'node:crypto';
 import type { ClassRecord, ClassSettings } from '#classroom';
+import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { newPin } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
+
+export const titlesOf = (
+  texts: Readonly<Record<string, { readonly title: string }>>,
+): Record<string, string> =>
+  Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
 /** Makes a class for a level; when there is one with this id already, gives that one. */
 export async function makeClass(
@@ -10,9 +17,17 @@ export async function makeClass(
   level: CompiledLevel,
   wanted: Pick<ClassSettings, 'title' | 'levelId' | 'seeds' | 'clock'>,
 ): Promise<ClassRecord> {
-  await store.keepLevel(level.hash, JSON.stringify(level));
-  const titles = Object.entries(level.texts).map(([language, { title }]) => [language, title] as const);
-  const settings = { ...wanted, levelHash: level.hash, levelTitles: Object.fromEntries(titles) };
+  // Levels compiled on the server also contain their validation runs, which players do not need.
+  const body = JSON.stringify({ ...level, blunders: undefined });
+  const levelDigest = createHash('sha256').update(body).digest('hex');
+  await store.keepLevel(levelDigest, body);
+  const settings = {
+    ...wanted,
+    levelHash: level.hash,
+    levelDigest,
+    simVersion,
+    levelTitles: titlesOf(level.texts),
+  };
   for (;;) {
     const made = { id, pin: newPin(), created: Date.now(), settings };
     if (await store.addClass(made)) return made;

@@ -25,12 +25,15 @@ export const tokenOf = ({ headers }: FastifyRequest): string =>
   (headers.authorization ?? '').replace(/^Bearer /, '');
 
 /** Answers what went wrong; what is the server's own fault is reported to whoever runs it. */
-export function answerProblem(report: (error: Error) => void) {
-  return (error: Error & { readonly statusCode?: number }, _request: FastifyRequest, reply: FastifyReply) => {
+export function answerProblem(report?: (error: Error) => void) {
+  return (error: Error & { readonly statusCode?: number }, request: FastifyRequest, reply: FastifyReply) => {
     if (error instanceof Refusal)
       return reply.code(error.status).send({ code: error.message, detail: error.detail });
     const status = error.statusCode ?? 500;
-    if (status >= 500) report(error);
+    if (status >= 500) {
+      request.log.error({ err: error, req: request }, 'A request failed');
+      report?.(error);
+    }
     return reply.code(status).send({ code: status === 413 ? 'tooLong' : 'failed', detail: '' });
   };
 }

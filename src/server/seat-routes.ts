@@ -1,38 +1,61 @@
 import { randomInt } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { isNumberedName, joinSchema, nameSchema } from '#classroom';
+import { isNumberedName, joinSchema, levelKeyOf, nameSchema } from '#classroom';
+import { simVersion } from '#domain';
 import type { HeldExams } from './exam/held-exams.ts';
-import type { Guard } from './guard.ts';
+import { Guard } from './guard.ts';
 import { Refusal, read, tokenOf } from './requests.ts';
 import { hashOfToken, isSame, newId, SEEDS } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 
-/** A trainee's way to a seat, and what his browser needs to sit down. Who has the seat of that name already keeps it. */
-export function addSeatRoutes(app: FastifyInstance, store: ClassStore, guard: Guard, exams: HeldExams): void {
-  /** Only a wrong password counts as a try, not that somebody did not know of one. */
-  const admitToExam = async (request: FastifyRequest, classId: string, password = '') => {
-    const wanted = (await exams.settings(classId)).password;
-    if (isSame(password.trim(), wanted)) return;
+/** Joining with a name that is taken only requests that seat. The instructor grants or denies the request. */
+function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HeldExams): void {
+  const pins = new Guard();
+  const examPasswords = new Guard();
+
+  const checkExamPassword = async (request: FastifyRequest, classId: string, password = '') => {
+    const expected = (await exams.settings(classId)).password;
+    if (expected === '') return;
+    // The form asks for the password only after this response, so it is not a failed attempt.
     if (password === '') throw new Refusal(401, 'needsPassword');
-    guard.reject(request, 'wrongPassword');
+    await examPasswords.check(request, 'wrongPassword', async () => isSame(password.trim(), expected));
   };
 
   app.post('/class/join', async (request) => {
-    guard.admit(request);
     const { pin, name, password } = read(joinSchema, request.body);
-    const found = (await store.classBy('pin', pin)) ?? guard.reject(request, 'wrongPin');
-    if (found.settings.exam !== undefined) await admitToExam(request, found.id, password);
-    const own = tokenOf(request);
-    const before = await store.seatBy('token', hashOfToken(own));
-    if (before?.classId === found.id && before.name.toLowerCase() === name.toLowerCase())
-      return { token: own, isTaken: false };
+    const current = await store.seatBy('token', hashOfToken(tokenOf(request)));
+    const isReturning =
+      current?.name.toLowerCase() === name.toLowerCase() &&
+      (await store.classBy('id', current.classId))?.pin === pin;
+    if (isReturning) return { token: tokenOf(request), isTaken: false };
+    const {
+      id: classId,
+      settings,
+      isLocked,
+    } = await pins.check(request, 'wrongPin', () => store.classBy('pin', pin));
+    if (settings.exam !== undefined) await checkExamPassword(request, classId, password);
     const token = newId();
-    const seed = found.settings.seeds === 'same' ? Number(found.pin) : randomInt(SEEDS);
-    const seat = { id: newId(), classId: found.id, name, seed };
-    const isNew = await store.addSeat(seat, hashOfToken(token), Date.now());
-    if (!isNew) await store.askForSeat(found.id, name, hashOfToken(token));
-    else if (found.settings.exam !== undefined) await exams.sitDown(seat, found.pin);
-    return { token, isTaken: !isNew };
+    const seat = {
+      id: newId(),
+      classId,
+      name,
+      seed: settings.seeds === 'same' ? Number(pin) : randomInt(SEEDS),
+    };
+    const related = settings.exam === undefined ? [] : [exams.enrollment(seat, settings.seeds)];
+    if (!isLocked && (await store.addSeat(seat, hashOfToken(token), Date.now(), related)))
+      return { token, isTaken: false };
+    if (await store.askForSeat(classId, name, hashOfToken(token))) return { token, isTaken: true };
+    throw new Refusal(403, 'admissionLocked');
+  });
+}
+
+/** The routes that a trainee's browser uses to join a class and open its seat. */
+export function addSeatRoutes(app: FastifyInstance, store: ClassStore, exams: HeldExams): void {
+  addJoinRoute(app, store, exams);
+
+  app.delete('/class/seat/request', async (request) => {
+    await store.clearSeatRequest('asks', hashOfToken(tokenOf(request)));
+    return {};
   });
 
   app.post('/class/seat/name', async (request) => {
@@ -53,10 +76,10 @@ export function addSeatRoutes(app: FastifyInstance, store: ClassStore, guard: Gu
     }
     // An exam has requests of its own.
     if (seat.settings.exam !== undefined) return { isExam: true };
-    const { attempt } = await store.kept(seat.id);
-    const entries = await store.entries(seat.id, { attempt, seq: 0 });
-    const now = (await store.states(seat.classId)).get(seat.id)?.now ?? 0;
-    const level = JSON.parse((await store.level(seat.settings.levelHash)) ?? 'null') as unknown;
-    return { seat, level, kept: { attempt, seq: entries.length }, entries, now };
+    const state = await store.state(seat.id);
+    const run =
+      state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
+    const level = JSON.parse((await store.level(levelKeyOf(seat.settings))) ?? 'null') as unknown;
+    return { seat, level, kept: { attempt: state?.attempt ?? 1, seq: run.entries.length }, ...run };
   });
 }

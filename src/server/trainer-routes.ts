@@ -1,16 +1,23 @@
 import type { FastifyInstance } from 'fastify';
-import { newClassSchema, type OrderBody, orderBodySchema, seatsSchema } from '#classroom';
+import {
+  admissionSchema,
+  levelKeyOf,
+  newClassSchema,
+  type OrderBody,
+  orderBodySchema,
+  seatsSchema,
+} from '#classroom';
 import { createWorld } from '#domain';
-import { hashOf } from '#kernel';
-import type { CompiledLevel } from '#levels';
+import { type CompiledLevel, levelHashOf } from '#levels';
 import { makeClass } from './new-class.ts';
 import type { Overview } from './overview.ts';
 import { Refusal, read } from './requests.ts';
 import { newId } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 
-/** Levels that lie beside the server, besides those that trainers bring in their browsers. */
+/** The levels that the server can load by id. */
 export interface Levels {
+  /** Lists only the custom levels in the data folder. `load` also finds built-in levels. */
   ids(): readonly string[];
   load(id: string): CompiledLevel | null;
 }
@@ -21,16 +28,23 @@ const LONGEST_LEVEL = 2_000_000;
 /** The level that a trainer has sent, if a room can be made of it. */
 function sentLevel(sent: unknown): CompiledLevel {
   const level = sent as CompiledLevel;
-  const { setup, horizonMs, past } = level;
   try {
-    if (hashOf({ setup, horizonMs, past }) === level.hash && level.objectives.length > 0) {
-      createWorld(setup, 1);
+    if (levelHashOf(level) === level.hash && level.objectives.length > 0) {
+      createWorld(level.setup, 1);
       return level;
     }
   } catch {
     // What no world can be made of is refused like any other.
   }
   throw new Refusal(400, 'noLevel', String(level.id).slice(0, 80));
+}
+
+/** Finds a level by its key. A level hash is also accepted, and selects the level of the newest class with that hash. */
+async function storedLevel(store: ClassStore, key: string): Promise<string | null> {
+  const level = await store.level(key);
+  if (level !== null) return level;
+  const match = (await store.classes()).find(({ settings }) => settings.levelHash === key);
+  return match === undefined ? null : store.level(levelKeyOf(match.settings));
 }
 
 interface ById {
@@ -57,11 +71,14 @@ export function addClassRoutes(
   });
 
   app.delete<ById>('/classes/:id', async ({ params }) => {
-    for (const { id } of await store.seatsOf(params.id)) {
-      await store.database.tell(`line ${id} removed`);
-      overview.forget(id);
-    }
+    for (const { id } of await store.seatsOf(params.id)) await store.database.tell(`line ${id} removed`);
     await store.removeClass(params.id);
+    return {};
+  });
+
+  app.post<ById>('/classes/:id/admission', async ({ params, body }) => {
+    if ((await store.classBy('id', params.id)) === null) throw new Refusal(404, 'noClass');
+    await store.setLocked(params.id, read(admissionSchema, body).isLocked);
     return {};
   });
 
@@ -93,21 +110,24 @@ export function addClassRoutes(
   }));
 
   app.get<{ Params: { readonly hash: string } }>('/levels/:hash', async ({ params }) =>
-    JSON.parse((await store.level(params.hash)) ?? 'null'),
+    JSON.parse((await storedLevel(store, params.hash)) ?? 'null'),
   );
 }
 
 /** What a trainer does with one seat. */
-export function addDeskRoutes(app: FastifyInstance, store: ClassStore, overview: Overview): void {
+export function addDeskRoutes(app: FastifyInstance, store: ClassStore): void {
+  app.post<ById>('/seats/:id/deny', async ({ params }) => {
+    await store.clearSeatRequest('id', params.id);
+    return {};
+  });
+
   app.post<ById>('/seats/:id/give', async ({ params }) => {
-    await store.giveSeat(params.id);
-    await store.database.tell(`line ${params.id} given`);
+    if (await store.giveSeat(params.id)) await store.database.tell(`line ${params.id} given`);
     return {};
   });
 
   app.delete<ById>('/seats/:id', async ({ params }) => {
     await store.database.tell(`line ${params.id} removed`);
-    overview.forget(params.id);
     await store.removeSeat(params.id);
     return {};
   });
@@ -117,10 +137,21 @@ export function addDeskRoutes(app: FastifyInstance, store: ClassStore, overview:
     async ({ params, query }) => {
       const seat = await store.seatBy('id', params.id);
       if (seat === null) throw new Refusal(404, 'noSeat');
-      const { attempt } = await store.kept(seat.id);
-      const seq = Number(query.attempt) === attempt ? Number(query.seq ?? 0) : 0;
-      const state = (await store.states(seat.classId)).get(seat.id) ?? null;
-      return { seat, state, entries: await store.entries(seat.id, { attempt, seq }) };
+      const state = await store.state(seat.id);
+      const after = Number(query.attempt) === state?.attempt ? Number(query.seq) || 0 : 0;
+      return { seat, state, entries: state === null ? [] : (await store.run(seat.id, state, after)).entries };
+    },
+  );
+
+  app.get<{ Params: { readonly id: string; readonly attempt: string } }>(
+    '/seats/:id/attempts/:attempt',
+    async ({ params }) => {
+      const [seat, current] = await Promise.all([store.seatBy('id', params.id), store.state(params.id)]);
+      if (seat === null || current === null) throw new Refusal(404, 'noSeat');
+      const states = [...(await store.pastStates(seat.id, 1, current.attempt)), current];
+      const state = states.find(({ attempt }) => attempt === Number(params.attempt));
+      if (state === undefined) throw new Refusal(404, 'noSeat');
+      return { seat, state, entries: (await store.run(seat.id, state)).entries };
     },
   );
 }

@@ -6,11 +6,19 @@ export interface Refused {
   readonly detail: string | number;
 }
 
+interface RequestOptions {
+  readonly token?: string;
+  readonly body?: unknown;
+  readonly timeoutMs?: number;
+}
+
+const DEFAULT_TIMEOUT_MS = 60_000;
+
 /** Asks the class server that served this page. */
 export async function askServer<T>(
   method: 'GET' | 'POST' | 'DELETE',
   path: string,
-  { token = '', body }: { readonly token?: string; readonly body?: unknown } = {},
+  { token = '', body, timeoutMs = DEFAULT_TIMEOUT_MS }: RequestOptions = {},
 ): Promise<Result<T, Refused>> {
   const headers = {
     ...(token === '' ? {} : { authorization: `Bearer ${token}` }),
@@ -18,7 +26,14 @@ export async function askServer<T>(
   };
   try {
     const sent = body === undefined ? {} : { body: JSON.stringify(body) };
-    const response = await fetch(`./class/${path}`, { method, headers, ...sent });
+    const response = await fetch(`./class/${path}`, {
+      method,
+      headers,
+      signal: AbortSignal.timeout(timeoutMs),
+      ...sent,
+    });
+    // The server or its database is temporarily unavailable, which callers treat as being offline.
+    if (response.status > 500) return err({ code: 'noServer', detail: '' });
     const answer = (await response.json()) as T & Refused;
     return response.ok ? ok(answer) : err(answer);
   } catch {

@@ -98,6 +98,7 @@ function Place({ pin, path }: ClassScreenProps) {
     case 'join':
       return <JoinForm pin={pin} onJoined={enterAgain} />;
     case 'waits':
+    case 'denied':
     case 'noServer':
       return (
         <Waiting
@@ -110,7 +111,13 @@ function Place({ pin, path }: ClassScreenProps) {
   }
 }
 
-function Waiting({ kind, onOther }: { readonly kind: 'waits' | 'noServer'; readonly onOther: () => void }) {
+function Waiting({
+  kind,
+  onOther,
+}: {
+  readonly kind: 'waits' | 'denied' | 'noServer';
+  readonly onOther: () => void;
+}) {
   const { t } = useTranslation('class');
   return (
     <NoticePage
@@ -123,7 +130,7 @@ function Waiting({ kind, onOther }: { readonly kind: 'waits' | 'noServer'; reado
       }
     >
       <p>{t(`join.${kind}`)}</p>
-      <p role="status">{t('join.asking')}</p>
+      <p role="status">{t(kind === 'denied' ? 'join.deniedHint' : 'join.asking')}</p>
     </NoticePage>
   );
 }

@@ -13,7 +13,17 @@ const codes = [
     'noTask',
     'appealed',
   ],
-  ...['noLevel', 'brokenLevel', 'noClass', 'noSeat', 'nameTaken', 'tooLong'],
+  ...[
+    'noLevel',
+    'brokenLevel',
+    'noClass',
+    'noSeat',
+    'nameTaken',
+    'tooLong',
+    'admissionLocked',
+    'notReplayable',
+    'reviewHeld',
+  ],
 ] as const;
 
 /** Why the class server did not do it, in words. */

@@ -4,7 +4,7 @@ import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services.ts';
 import type { Refused } from './ask-server.ts';
 import { errorText } from './error-text.ts';
-import { join } from './open-seat.ts';
+import { join } from './join-class.ts';
 
 /** Asks for the number of a class and a name in it; of an exam perhaps for its password. */
 export function JoinForm({ pin, onJoined }: { readonly pin: string | null; readonly onJoined: () => void }) {

@@ -30,3 +30,11 @@ export async function writeSeat(keeper: Keeper, pin: string, seat: KeptSeat): Pr
 export async function forgetSeat(keeper: Keeper, pin: string): Promise<void> {
   await keeper.remove(keyOf(pin));
 }
+
+export const FRESH: DeskMemory = { orders: [], have: 0, restarts: 0 };
+
+/** Makes this token the browser's seat in a class. The stored run is kept only if the token is unchanged. */
+export async function storeToken(keeper: Keeper, pin: string, token: string): Promise<void> {
+  if ((await readSeat(keeper, pin))?.token !== token)
+    await writeSeat(keeper, pin, { version: 1, token, seat: null, ...FRESH, run: null });
+}

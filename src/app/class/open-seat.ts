@@ -5,14 +5,13 @@ import {
   DeskLine,
   type DeskMemory,
   type LineState,
-  type LogEntry,
   type Seat,
   type WhyOver,
 } from '#classroom';
-import { ms, type Result } from '#kernel';
+import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { openAnySave } from '#released';
-import { createSession, restoreSession, type Session } from '#session';
+import { openAnySave, replayRun } from '#released';
+import { createSession, fullLog, type RecordedRun, type Session } from '#session';
 import { enterClassSession, leaveGame } from '../game/enter-game.ts';
 import type { Game } from '../game/game.ts';
 import type { Services } from '../services.ts';
@@ -21,16 +20,15 @@ import { type RunRecord, setAsideRun, writeRun } from '../store/runs.ts';
 import { askServer, type Refused } from './ask-server.ts';
 import { browserLine } from './browser-line.ts';
 import { type Dealings, deal } from './dealings.ts';
-import { forgetSeat, type KeptSeat, readSeat, writeSeat } from './kept-seat.ts';
+import { cancelSeatRequest, checkSeatRequest } from './join-class.ts';
+import { FRESH, forgetSeat, type KeptSeat, readSeat, storeToken, writeSeat } from './kept-seat.ts';
 import { LedPacer } from './led-pacer.ts';
 
 /** What the server has of a seat. */
-interface SeatAnswer {
+interface SeatAnswer extends RecordedRun {
   readonly seat: Seat;
   readonly level: CompiledLevel;
   readonly kept: { readonly attempt: number; readonly seq: number };
-  readonly entries: readonly LogEntry[];
-  readonly now: number;
 }
 
 /** A seat that is taken: the game in it and the line to the trainer. */
@@ -55,10 +53,9 @@ export type SeatEntry =
   | { readonly kind: 'join' }
   /** The name is taken, and the trainer has not let this browser in yet. */
   | { readonly kind: 'waits' }
+  | { readonly kind: 'denied' }
   | { readonly kind: 'noServer' }
   | { readonly kind: 'over'; readonly why: WhyOver };
-
-const FRESH: DeskMemory = { orders: [], have: 0, restarts: 0 };
 
 interface Found {
   readonly session: Session;
@@ -71,21 +68,25 @@ async function furthest(kept: KeptSeat, answer: SeatAnswer | null): Promise<Foun
   const opened = kept.run === null ? null : await openAnySave(kept.run.save, () => answer?.level ?? null);
   const own = opened?.ok === true ? opened.value : null;
   if (answer === null) return own === null ? null : { session: own, memory: kept, run: kept.run };
-  const { seat, level, entries, now } = answer;
+  const { seat, level, entries } = answer;
   // The run that the server has was left here for a new one.
   if (own === null && kept.restarts >= answer.kept.attempt)
     return { session: createSession({ level, seed: seat.seed }), memory: kept, run: null };
   const attempt = own === null ? 0 : attemptOf(kept, own);
   const isBehind =
     answer.kept.attempt > attempt ||
-    (answer.kept.attempt === attempt && entries.length > (own?.log().length ?? 0));
+    (answer.kept.attempt === attempt && entries.length > (own === null ? 0 : fullLog(own).length));
   if (own !== null && !isBehind) return { session: own, memory: kept, run: kept.run };
-  const memory = { ...(own === null ? FRESH : kept), restarts: answer.kept.attempt - 1 };
-  const session =
-    now === 0 && entries.length === 0
-      ? createSession({ level, seed: seat.seed })
-      : restoreSession(level, seat.seed, entries, ms(now));
-  return { session, memory, run: null };
+  const memory = own === null ? FRESH : kept;
+  const replayed = await replayRun(level, seat.seed, { ...answer, hash: null });
+  // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.
+  return replayed.ok
+    ? { session: replayed.value, memory: { ...memory, restarts: answer.kept.attempt - 1 }, run: null }
+    : {
+        session: createSession({ level, seed: seat.seed }),
+        memory: { ...memory, restarts: answer.kept.attempt },
+        run: null,
+      };
 }
 
 /** Takes the seat that this browser has in a class. Without a line to the server it plays on from what is kept here. */
@@ -96,6 +97,8 @@ export async function openSeat(
 ): Promise<SeatEntry> {
   // What is still open writes down its newest deeds first: it may be this very seat.
   await leaveGame();
+  const request = await checkSeatRequest(services.keeper, pin);
+  if (request !== null) return { kind: request };
   const kept = await readSeat(services.keeper, pin);
   if (kept === null) return { kind: 'join' };
   const { token } = kept;
@@ -201,29 +204,12 @@ function tellOfDeeds({ session, director }: Game, desk: Desk, line: DeskLine): (
   };
 }
 
-/** Asks for a seat; what is in the way is told by its code. Who comes back to his own needs no other. */
-export async function join({ keeper }: Services, pin: string, name: string, password?: string) {
-  const kept = await readSeat(keeper, pin);
-  const answer = await askServer<{ readonly token: string; readonly isTaken: boolean }>('POST', 'join', {
-    token: kept?.token ?? '',
-    body: { pin, name, ...(password === undefined ? {} : { password }) },
-  });
-  if (!answer.ok) {
-    const isOwn = kept?.seat?.name.toLowerCase() === name.trim().toLowerCase();
-    return isOwn && answer.error.code === 'noServer' ? ({ ok: true } as const) : answer;
-  }
-  const { token } = answer.value;
-  if (token !== kept?.token)
-    await writeSeat(keeper, pin, { version: 1, token, seat: null, ...FRESH, run: null });
-  return answer;
-}
-
 /** Takes over a seat that a learning platform has launched; what was played in it here before stays. */
 export async function takeLaunched({ keeper }: Services, pin: string, token: string): Promise<void> {
-  const kept = await readSeat(keeper, pin);
-  if (kept?.token !== token)
-    await writeSeat(keeper, pin, { version: 1, token, seat: null, ...FRESH, run: null });
+  await storeToken(keeper, pin, token);
 }
 
-/** Gives up what this browser has of a class. */
-export const forget = (services: Services, pin: string) => forgetSeat(services.keeper, pin);
+/** Withdraws a pending seat request or, if there is none, forgets this browser's seat. */
+export async function forget({ keeper }: Services, pin: string): Promise<void> {
+  if (!(await cancelSeatRequest(keeper, pin))) await forgetSeat(keeper, pin);
+}

@@ -47,10 +47,7 @@ export function Certificate(props: {
           <p>
             {date} · {t('exam:result.points', { points: evidence.result.points })}
           </p>
-          <footer>
-            {footer}
-            <p>{t('exam:certificate.number', { number: numberOf(evidence) })}</p>
-          </footer>
+          <footer>{footer}</footer>
         </article>
       </main>
     </div>
@@ -74,5 +71,11 @@ export function OwnCertificate({ evidence, back }: { readonly evidence: Evidence
       />
     </>
   );
-  return <Certificate {...{ evidence, name, back, tools }} footer={<p>{t('certificate.honest')}</p>} />;
+  const footer = (
+    <>
+      <p>{t('certificate.honest')}</p>
+      <p>{t('certificate.number', { number: numberOf(evidence) })}</p>
+    </>
+  );
+  return <Certificate {...{ evidence, name, back, tools, footer }} />;
 }

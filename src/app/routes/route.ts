@@ -31,7 +31,7 @@ export type TrainerView =
   | 'debrief'
   | 'projector'
   | 'exam'
-  | { readonly seat: string; readonly isPast?: true };
+  | { readonly seat: string; readonly isPast?: true; readonly attempt?: number };
 
 /** Largest seed: seeds are unsigned 32-bit numbers. */
 export const MAX_SEED = 0xffff_ffff;
@@ -113,8 +113,9 @@ function classRoute([first, ...path]: readonly string[]): Route | null {
 }
 
 function trainerRoute(parts: readonly string[]): Route | null {
-  const [classId = null, view = 'desks', past, ...rest] = parts;
+  const [classId = null, view = 'desks', past, attempt, ...rest] = parts;
   if (
+    (attempt !== undefined && !/^[1-9]\d{0,8}$/.test(attempt)) ||
     rest.length > 0 ||
     (past !== undefined && past !== 'debrief') ||
     (classId !== null && !ID.test(classId)) ||
@@ -125,12 +126,19 @@ function trainerRoute(parts: readonly string[]): Route | null {
   return {
     screen: 'trainer',
     classId,
-    view: known ?? { seat: view, ...(past === undefined ? {} : { isPast: true }) },
+    view: known ?? {
+      seat: view,
+      ...(past === undefined ? {} : { isPast: true }),
+      ...(attempt === undefined ? {} : { attempt: Number(attempt) }),
+    },
   };
 }
 
 function trainerHref({ classId, view }: Extract<Route, { screen: 'trainer' }>): string {
-  const page = typeof view === 'string' ? view : view.seat + (view.isPast === true ? '/debrief' : '');
+  const page =
+    typeof view === 'string'
+      ? view
+      : [view.seat, view.isPast && 'debrief', view.attempt].filter(Boolean).join('/');
   return ['#/trainer', ...(classId === null ? [] : [classId]), ...(page === 'desks' ? [] : [page])].join('/');
 }
 

@@ -1,3 +1,4 @@
+import type { RecordedRun } from '#session';
 import type { Evidence } from '../evidence.ts';
 import type { Exam } from '../exam-schema.ts';
 import type { ExamObjective, PracticeItem } from '../item-schema.ts';
@@ -14,13 +15,15 @@ export interface NewHeldExam extends ExamWindow {
   readonly draw: 'same' | 'own';
   /** How long results and certificates are kept, in days from the end. */
   readonly keptDays: number;
+  /** Withholds the review and the evidence until the sitting closes or the instructor releases them. */
+  readonly holdReview?: boolean;
 }
 
 /** The run of a room, as a candidate's browser sends it: what it was and came to is found by living through it. */
-export interface RoomRun {
+export interface RoomRun extends Partial<Pick<RecordedRun, 'simVersion' | 'earlier'>> {
   readonly entries: readonly unknown[];
   readonly now: number;
-  readonly hash: string;
+  readonly hash: string | null;
 }
 
 /** How an exam stands that is held by the class server. All instants are the server's wall-clock ms. */
@@ -129,12 +132,28 @@ export interface CandidateRow {
   readonly tasks: number;
   readonly points: number | null;
   readonly isPassed: boolean;
+  /** Labs that could not be verified. No new result is issued until the instructor has decided on each. */
+  readonly unverified: readonly UnverifiedLab[];
 }
+
+export interface UnverifiedLab {
+  readonly task: string;
+  /** The level's title, by language. */
+  readonly titles: Readonly<Record<string, string>>;
+}
+
+/** `exclude` grades the candidate on the remaining tasks. `noCredit` counts the lab as not attempted. */
+export type LabDecision = 'exclude' | 'noCredit';
+
+/** All that a candidate can see while the review is withheld. */
+export type ExamScore = Pick<Evidence['result'], 'points' | 'isPassed'>;
 
 /** A sitting as the trainer sees it. */
 export interface HeldOverview {
   readonly facts: Omit<HeldFacts, 'name'> & Pick<NewHeldExam, 'password' | 'draw'>;
   readonly pin: string;
+  readonly isLocked: boolean;
+  readonly isReviewHeld: boolean;
   readonly clock: number;
   readonly candidates: readonly CandidateRow[];
   readonly appeals: readonly (Appeal & { readonly seat: string })[];

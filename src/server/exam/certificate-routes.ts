@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify';
 import type { CertificateAnswer } from '#exam';
-import type { Guard } from '../guard.ts';
+import { Guard } from '../guard.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { HeldExams } from './held-exams.ts';
 import type { Marks } from './marks.ts';
@@ -14,19 +14,19 @@ interface ByCode {
 export function addCertificateRoutes(
   app: FastifyInstance,
   store: ClassStore,
-  guard: Guard,
   { exams, marks, key }: { readonly exams: HeldExams; readonly marks: Marks; readonly key: SigningKey },
 ): void {
+  const guard = new Guard();
   app.get('/class/key', async () => ({ key: key.open }));
 
   app.get<ByCode>('/class/certificates/:code', async (request): Promise<CertificateAnswer> => {
-    guard.admit(request);
     const code = request.params.code.toLowerCase().replace(/[^a-z0-9]/g, '');
-    const id = await exams.store.seatOfCode(code);
-    const seat = id === null ? null : await store.seatBy('id', id);
-    // A question that was withdrawn changes what is true now.
-    const newest = seat === null ? null : await marks.resultOf(seat);
-    if (seat === null || newest === null) return guard.reject(request, 'noCertificate');
+    const seat = await guard.check(request, 'noCertificate', async () => {
+      const id = await exams.store.seatOfCode(code);
+      return id === null ? null : store.seatBy('id', id);
+    });
+    // Withdrawing a question may have changed the result since the certificate was printed.
+    const newest = await marks.requireResult(seat);
     const { finishedAt, result } = newest.evidence;
     return {
       isChanged: newest.code !== code,

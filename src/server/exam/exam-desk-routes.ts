@@ -5,7 +5,13 @@ import { Refusal, read } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { resultFor } from './candidate-routes.ts';
 import { examOverview, makeExam } from './exam-desk.ts';
-import { answerSchema, extraSchema, newExamSchema, withdrawSchema } from './exam-messages.ts';
+import {
+  answerSchema,
+  extraSchema,
+  labDecisionSchema,
+  newExamSchema,
+  withdrawSchema,
+} from './exam-messages.ts';
 import type { ExamSource } from './full-paper.ts';
 import type { HeldExams } from './held-exams.ts';
 import type { Marks } from './marks.ts';
@@ -39,6 +45,30 @@ export function addExamDeskRoutes(
 
   app.get<ById>('/exams/:id', async (request) => examOverview(store, exams, marks, await examOf(request)));
 
+  app.post<ById>('/exams/:id/release', async (request) => {
+    const { id } = await examOf(request);
+    await exams.store.releaseReview(id, await exams.settings(id));
+    return {};
+  });
+
+  // Who is marked already is marked anew when somebody asks for his result.
+  app.post<ById>('/exams/:id/withdrawn', async (request) => {
+    const { id } = await examOf(request);
+    const { task, why } = read(withdrawSchema, request.body);
+    await exams.store.withdraw(id, task, why, exams.now());
+    return {};
+  });
+
+  app.get<{ Params: { readonly task: string } }>('/proofs/:task', async ({ params }) => {
+    const proof = await source.prove(params.task);
+    if (proof === null) throw new Refusal(404, 'noTask');
+    return proof;
+  });
+
+  addCandidateActions(app, store, exams, marks);
+}
+
+function addCandidateActions(app: FastifyInstance, store: ClassStore, exams: HeldExams, marks: Marks): void {
   app.post<ById>('/candidates/:id/extra', async ({ params, body }) => {
     await exams.candidate(params.id);
     await exams.store.giveExtra(params.id, read(extraSchema, body).minutes);
@@ -57,18 +87,13 @@ export function addExamDeskRoutes(
     return {};
   });
 
-  // Who is marked already is marked anew when somebody asks for his result.
-  app.post<ById>('/exams/:id/withdrawn', async (request) => {
-    const { id } = await examOf(request);
-    const { task, why } = read(withdrawSchema, request.body);
-    await exams.store.withdraw(id, task, why, exams.now());
+  app.post<ById>('/candidates/:id/lab', async ({ params, body }) => {
+    const { task, decision } = read(labDecisionSchema, body);
+    const seat = await store.seatBy('id', params.id);
+    if (seat === null) throw new Refusal(404, 'noSeat');
+    if (!(await marks.gradingOf(seat)).unverified.includes(task)) throw new Refusal(404, 'noTask');
+    await exams.store.decideLab(seat.id, task, decision);
     return {};
-  });
-
-  app.get<{ Params: { readonly task: string } }>('/proofs/:task', async ({ params }) => {
-    const proof = await source.prove(params.task);
-    if (proof === null) throw new Refusal(404, 'noTask');
-    return proof;
   });
 
   app.post<ById>('/candidates/:id/late', async ({ params }) => {

@@ -1,5 +1,6 @@
 import type { ClassRecord } from '#classroom';
 import { afterActs, type CandidateRow, type HeldOverview, isDone, type NewHeldExam } from '#exam';
+import { titlesOf } from '../new-class.ts';
 import { Refusal } from '../requests.ts';
 import { newId, newPin } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -19,13 +20,12 @@ export async function makeExam(
   if (wanted.until <= wanted.from || wanted.until <= exams.now()) throw new Refusal(400, 'wrongWindow');
   const paper = fullPaper(source, wanted.examId);
   if (paper === null) throw new Refusal(404, 'noExam', wanted.examId);
-  const titles = Object.entries(paper.exam.text).map(([language, { title }]) => [language, title] as const);
   const settings = {
     ...{
       title: wanted.title,
       levelId: wanted.examId,
       levelHash: '',
-      levelTitles: Object.fromEntries(titles),
+      levelTitles: titlesOf(paper.exam.text),
     },
     ...{ seeds: wanted.draw, clock: 'own' as const },
     exam: { keptUntil: wanted.until + wanted.keptDays * DAY_MS },
@@ -43,9 +43,9 @@ export async function examOverview(
   store: ClassStore,
   exams: HeldExams,
   marks: Marks,
-  { id, pin }: ClassRecord,
+  { id, pin, isLocked }: ClassRecord,
 ): Promise<HeldOverview> {
-  const [settings, { exam }] = await Promise.all([exams.settings(id), exams.paper(id)]);
+  const [settings, { exam, levels }] = await Promise.all([exams.settings(id), exams.paper(id)]);
   const [seats, asked, records] = await Promise.all([
     store.seatsOf(id),
     store.askedFor(id),
@@ -57,7 +57,7 @@ export async function examOverview(
     if (record === undefined) continue;
     const arrived = await exams.arrived(seat.id);
     const { sitting, items } = await exams.sentPaper(id, record);
-    const result = await marks.resultOf(seat);
+    const { result, unverified } = await marks.gradingOf(seat);
     candidates.push({
       id: seat.id,
       name: seat.name,
@@ -68,12 +68,15 @@ export async function examOverview(
       tasks: sitting.tasks.length,
       points: result?.evidence.result.points ?? null,
       isPassed: result?.evidence.result.isPassed ?? false,
+      unverified: unverified.map((task) => ({ task, titles: titlesOf(levels[task]?.texts ?? {}) })),
     });
   }
   const { title, from, until, password, draw } = settings;
   return {
     facts: { title, exam, from, until, password, draw },
     ...{ pin, clock: exams.now(), candidates },
+    isLocked: isLocked === true,
+    isReviewHeld: await exams.isReviewHeld(id),
     appeals: await exams.store.appeals(id),
     withdrawn: await exams.store.withdrawn(id),
   };

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { entrySchema, LONGEST_NAME, LONGEST_TEXT, lineOf } from '#classroom';
+import { entrySchema, LONGEST_NAME, LONGEST_TEXT, lineOf, rulesFields } from '#classroom';
 import type { HeldNews, NewHeldExam } from '#exam';
 
 const count = z.int().check(z.nonnegative());
@@ -16,6 +16,7 @@ const act = z.discriminatedUnion('act', [
 
 const run = z.strictObject({
   entries: z.array(entrySchema).check(z.maxLength(20_000)),
+  ...rulesFields,
   now: count,
   hash: z.string().check(z.regex(/^[0-9a-f]{16}$/)),
 });
@@ -36,7 +37,10 @@ export const newExamSchema: z.ZodMiniType<NewHeldExam> = z.strictObject({
   password: z.string().check(z.maxLength(100)),
   draw: z.enum(['same', 'own']),
   keptDays: z.int().check(z.minimum(1), z.maximum(3660)),
+  holdReview: z.exactOptional(z.boolean()),
 });
+
+export const labDecisionSchema = z.strictObject({ task: name, decision: z.enum(['exclude', 'noCredit']) });
 
 /** Extra time for a candidate, in minutes, in place of what he had. */
 export const extraSchema = z.strictObject({ minutes: z.int().check(z.minimum(0), z.maximum(600)) });

@@ -3,12 +3,13 @@ import type {
   ArrivedAct,
   Evidence,
   HeldNews,
+  LabDecision,
   NewHeldExam,
   RoomRun,
   TimedAct,
   Withdrawn,
 } from '#exam';
-import { type Database, insertsOf, type Row } from '../store/sql.ts';
+import { type Database, insertsOf, type Row, type Statement } from '../store/sql.ts';
 
 /** What a candidate's exam is made of besides its acts. */
 export interface CandidateRecord {
@@ -71,7 +72,14 @@ const resultOf = (row: Row): ResultRecord => ({
   evidence: JSON.parse(text(row, 'evidence')) as Evidence,
 });
 
-/** The tables of exams, see `store/exam-tables.ts`. */
+/** Enrolls a seat as a candidate. It has no effect if the seat does not exist or is already enrolled. */
+export const insertCandidate = (seat: string, seed: number, salt: number): Statement => ({
+  text: `insert into exam_seats (seat, class, seed, salt, extra, late)
+    select id, class, cast($2 as bigint), cast($3 as bigint), 0, 0 from seats where id = $1 on conflict do nothing`,
+  values: [seat, seed, salt],
+});
+
+/** Sittings, their candidates and their results. */
 export class ExamStore {
   private readonly database: Database;
 
@@ -96,11 +104,31 @@ export class ExamStore {
     return text(row, 'paper');
   }
 
-  /** Who has sat down already keeps what he has. */
-  async addCandidate(classId: string, seat: string, seed: number, salt: number): Promise<void> {
+  /** Releases the review and locks admission together, so that nobody can join after reading the answers. */
+  async releaseReview(classId: string, settings: NewHeldExam): Promise<void> {
+    await this.database.together([
+      {
+        text: 'update exams set settings = $2 where class = $1',
+        values: [classId, JSON.stringify({ ...settings, holdReview: false })],
+      },
+      { text: 'update classes set locked = 1 where id = $1', values: [classId] },
+    ]);
+  }
+
+  async labDecisions(seat: string): Promise<ReadonlyMap<string, LabDecision>> {
+    const rows = await this.database.all(
+      'select * from exam_lab_decisions where seat = $1 order by room',
+      seat,
+    );
+    return new Map(rows.map((row) => [text(row, 'room'), text(row, 'decision') as LabDecision]));
+  }
+
+  async decideLab(seat: string, room: string, decision: LabDecision): Promise<void> {
     await this.database.all(
-      'insert into exam_seats values ($1, $2, $3, $4, null, 0, null, 0) on conflict do nothing',
-      ...[seat, classId, seed, salt],
+      'insert into exam_lab_decisions select id, $2, class, $3 from seats where id = $1 on conflict do nothing',
+      seat,
+      room,
+      decision,
     );
   }
 

@@ -1,3 +1,4 @@
+import { simVersion } from '#domain';
 import type { Exam, ExamRoom, Proof, Stock } from '#exam';
 import type { CompiledLevel } from '#levels';
 
@@ -13,6 +14,8 @@ export interface ExamSource {
 
 /** All that the tasks of a sitting are drawn from and marked by. It is kept with it: a later release changes nothing. */
 export interface FullPaper {
+  /** The rules version when the sitting was created. */
+  readonly simVersion: number;
   readonly exam: Exam;
   readonly stock: Stock;
   readonly levels: Readonly<Record<string, CompiledLevel>>;
@@ -31,7 +34,7 @@ export function fullPaper({ stockOf, level }: ExamSource, examId: string): FullP
     if (found === null) return null;
     levels[id] = found;
   }
-  return { exam, stock: { ...stock, exams: [exam] }, levels };
+  return { simVersion, exam, stock: { ...stock, exams: [exam] }, levels };
 }
 
 /** A level as a candidate gets it: without its solution, and without a word that helps. */

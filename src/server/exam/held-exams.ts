@@ -18,7 +18,8 @@ import {
 } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { Refusal } from '../requests.ts';
-import type { CandidateRecord, ExamStore, RunArrival } from './exam-store.ts';
+import type { Statement } from '../store/sql.ts';
+import { type CandidateRecord, type ExamStore, insertCandidate, type RunArrival } from './exam-store.ts';
 import { type FullPaper, withoutHelp } from './full-paper.ts';
 
 /** Seeds are unsigned 32-bit numbers. */
@@ -69,11 +70,23 @@ export class HeldExams {
     return found;
   }
 
-  /** Puts a candidate's place ready. With the same tasks for everybody the number of the sitting decides them. */
-  async sitDown({ id, classId }: SeatOfExam, pin: string): Promise<void> {
-    const { draw } = await this.settings(classId);
-    const seed = draw === 'same' ? Number(pin) : randomInt(SEEDS);
-    await this.store.addCandidate(classId, id, seed, randomInt(SEEDS));
+  /** The statement that enrolls a candidate. It belongs in the transaction that creates the seat. */
+  enrollment({ id, seed }: Pick<Seat, 'id' | 'seed'>, draw: NewHeldExam['draw']): Statement {
+    return insertCandidate(id, draw === 'same' ? seed : randomInt(SEEDS), randomInt(SEEDS));
+  }
+
+  /** A withheld review opens when the sitting has closed and no candidate with extra time is still working. */
+  async isReviewHeld(classId: string): Promise<boolean> {
+    const settings = await this.settings(classId);
+    if (settings.holdReview !== true) return false;
+    if (this.now() < settings.until) return true;
+    const { exam } = await this.paper(classId);
+    for (const { seat, begunAt, extraMinutes } of (await this.store.candidates(classId)).values()) {
+      const hasTime =
+        begunAt !== null && this.now() <= endOf({ begunAt, extraMinutes }, exam, settings) + GRACE_MS;
+      if (hasTime && !hasFinished(await this.store.acts(seat))) return true;
+    }
+    return false;
   }
 
   /** What somebody's browser needs to go on, wherever he was before. */
@@ -108,7 +121,7 @@ export class HeldExams {
 
   /** Takes what a browser has sent. What comes after the end is kept as well, and counts when the trainer says so. */
   async take(seat: SeatOfExam, news: HeldNews): Promise<HeldNow> {
-    const [candidate, settings, { exam }] = await Promise.all([
+    const [candidate, settings, { exam, simVersion }] = await Promise.all([
       this.candidate(seat.id),
       this.settings(seat.classId),
       this.paper(seat.classId),
@@ -124,7 +137,11 @@ export class HeldExams {
       {
         from: acts.length,
         acts: newer,
-        rooms: Object.fromEntries(Object.entries(news.rooms).filter(([room]) => open.includes(room))),
+        rooms: Object.fromEntries(
+          Object.entries(news.rooms)
+            .filter(([room]) => open.includes(room))
+            .map(([room, run]) => [room, { simVersion, ...run }]),
+        ),
       },
       { arrived: this.now(), isLate },
     );

@@ -1,104 +1,138 @@
+import type { FastifyBaseLogger } from 'fastify';
 import type { Seat } from '#classroom';
 import {
   type ArrivedAct,
   asMeant,
   beginSitting,
   countedInTime,
+  type Evidence,
   endedSitting,
   endOf,
-  type HeldEvidence,
+  type LabDecision,
   makeHeldEvidence,
   mark,
-  type RoomReport,
   type Sitting,
 } from '#exam';
 import { hashOf } from '#kernel';
 import type { JudgeProcess } from '../judge/judge-process.ts';
-import type { LivedRoom } from '../judge/live-room.ts';
+import { Refusal } from '../requests.ts';
 import { newCode } from '../secrets.ts';
-import type { ArrivedRun, CandidateRecord, ResultRecord } from './exam-store.ts';
+import type { CandidateRecord, ResultRecord } from './exam-store.ts';
 import type { FullPaper } from './full-paper.ts';
 import type { HeldExams } from './held-exams.ts';
 import type { SigningKey } from './signing.ts';
+import { verifyLabs } from './verify-labs.ts';
 
 type SeatOfExam = Pick<Seat, 'id' | 'classId' | 'name'>;
 
-/** What an exam is marked by. */
-interface Counted {
-  readonly time: { readonly begunAt: number; readonly endsAt: number };
-  readonly acts: readonly ArrivedAct[];
-  readonly runs: readonly ArrivedRun[];
-  readonly withdrawn: readonly string[];
+export interface Grading {
+  /** The latest signed result, or null if there is none yet. */
+  readonly result: ResultRecord | null;
+  /** Labs that could not be verified and await the instructor's decision. */
+  readonly unverified: readonly string[];
 }
 
-/** Marks exams that have ended. Each marking is signed, and stays valid until something changes of what it was made of. */
+/** The inputs to a candidate's result. */
+interface Submission {
+  readonly title: string;
+  readonly candidate: CandidateRecord;
+  readonly time: { readonly begunAt: number; readonly endsAt: number };
+  readonly acts: readonly ArrivedAct[];
+  readonly withdrawn: readonly string[];
+  readonly decisions: ReadonlyMap<string, LabDecision>;
+  /** A hash of the inputs that can change. It is stored with each result, so its formula must stay compatible. */
+  readonly basis: string;
+}
+
+/** Grades and signs finished exams. A stored result stays valid until one of its inputs changes. */
 export class Marks {
   private readonly exams: HeldExams;
   private readonly judge: JudgeProcess;
   private readonly key: SigningKey;
-  private readonly underWay = new Map<string, Promise<ResultRecord | null>>();
+  private readonly log: FastifyBaseLogger;
+  private readonly pending = new Map<string, Promise<Grading>>();
+  /** Failed verifications by seat, so that polling does not replay them again. */
+  private readonly failures = new Map<
+    string,
+    { readonly basis: string; readonly unverified: readonly string[] }
+  >();
 
-  constructor(exams: HeldExams, judge: JudgeProcess, key: SigningKey) {
+  constructor(exams: HeldExams, judge: JudgeProcess, key: SigningKey, log: FastifyBaseLogger) {
     this.exams = exams;
     this.judge = judge;
     this.key = key;
+    this.log = log;
   }
 
-  /** The result of an exam as it stands now; null while it has not ended, or was never begun. */
-  resultOf(seat: SeatOfExam): Promise<ResultRecord | null> {
-    const known = this.underWay.get(seat.id);
-    if (known !== undefined) return known;
-    const marking = this.marked(seat).finally(() => this.underWay.delete(seat.id));
-    this.underWay.set(seat.id, marking);
-    return marking;
+  gradingOf(seat: SeatOfExam): Promise<Grading> {
+    const grading = this.pending.get(seat.id) ?? this.grade(seat).finally(() => this.pending.delete(seat.id));
+    this.pending.set(seat.id, grading);
+    return grading;
   }
 
-  private async marked(seat: SeatOfExam): Promise<ResultRecord | null> {
+  /** The signed result. Rejects the request, with the reason, if there is none yet. */
+  async requireResult(seat: SeatOfExam): Promise<ResultRecord> {
+    const { result, unverified } = await this.gradingOf(seat);
+    if (result === null) throw new Refusal(409, unverified.length > 0 ? 'labUnverified' : 'noResult');
+    return result;
+  }
+
+  private async grade(seat: SeatOfExam): Promise<Grading> {
+    const submission = await this.submissionOf(seat);
+    if (submission === null) return { result: null, unverified: [] };
+    const previous = await this.exams.store.result(seat.id);
+    if (previous?.basis === submission.basis)
+      return { result: previous, unverified: undecided(omittedLabs(previous.evidence), submission) };
+    const failure = this.failures.get(seat.id);
+    if (failure?.basis === submission.basis) return { result: previous, unverified: failure.unverified };
+    this.failures.delete(seat.id);
+    return this.issueResult(seat, submission, previous);
+  }
+
+  /** Null if the candidate has not started or is still working. */
+  private async submissionOf(seat: SeatOfExam): Promise<Submission | null> {
     const { store } = this.exams;
-    const [candidate, settings, { exam }] = await Promise.all([
+    const [candidate, settings, { exam }, arrived] = await Promise.all([
       this.exams.candidate(seat.id),
       this.exams.settings(seat.classId),
       this.exams.paper(seat.classId),
+      this.exams.arrived(seat.id),
     ]);
     const { begunAt, extraMinutes, countsLate } = candidate;
-    const arrived = await this.exams.arrived(seat.id);
     if (begunAt === null || !this.exams.standing(candidate, settings, exam, arrived).isOver) return null;
     const endsAt = endOf({ begunAt, extraMinutes }, exam, settings);
-    const counted = countedInTime(arrived.acts, endsAt, countsLate);
+    const acts = countedInTime(arrived.acts, endsAt, countsLate);
     const arrivals = countedInTime(arrived.arrivals, endsAt, countsLate);
     const withdrawn = (await store.withdrawn(seat.classId)).map(({ task }) => task);
-    const basis = hashOf([counted.length, arrivals, withdrawn, extraMinutes, countsLate]);
-    const before = await store.result(seat.id);
-    if (before?.basis === basis) return before;
-    const evidence = await this.evidenceOf(seat, settings.title, candidate, {
-      time: { begunAt, endsAt },
-      acts: counted,
-      runs: countedInTime(await store.runs(seat.id), endsAt, countsLate),
-      withdrawn,
-    });
-    const made = { version: (before?.version ?? 0) + 1, code: newCode(), basis, evidence };
-    await store.addResult({ classId: seat.classId, seat: seat.id }, made, this.exams.now());
-    // Another process may have been first.
-    return store.result(seat.id);
+    const decisions = await store.labDecisions(seat.id);
+    const basis = hashOf([acts.length, arrivals, withdrawn, extraMinutes, countsLate, ...decisions]);
+    return { title: settings.title, candidate, time: { begunAt, endsAt }, acts, withdrawn, decisions, basis };
   }
 
-  private async evidenceOf(
-    { classId, name }: SeatOfExam,
-    title: string,
-    { seed, salt, extraMinutes, countsLate }: CandidateRecord,
-    { acts, runs, withdrawn, time }: Counted,
-  ): Promise<HeldEvidence> {
-    const paper = await this.exams.paper(classId);
-    const { exam, stock } = paper;
-    const ended = endedSitting(beginSitting(exam, stock, seed), acts, time);
-    const tasks = ended.tasks.map((task) => {
-      const item = task.kind === 'item' ? stock.items.find(({ id }) => id === task.id) : undefined;
-      return task.kind === 'room' || item === undefined
-        ? task
-        : { ...task, answer: [...asMeant(item, task.answer, salt)] };
+  private async issueResult(
+    seat: SeatOfExam,
+    submission: Submission,
+    previous: ResultRecord | null,
+  ): Promise<Grading> {
+    const { store } = this.exams;
+    const { title, time, acts, decisions, basis } = submission;
+    const { extraMinutes, countsLate } = submission.candidate;
+    const paper = await this.exams.paper(seat.classId);
+    const sitting = finalSitting(paper, submission);
+    const runs = countedInTime(await store.runs(seat.id), time.endsAt, countsLate);
+    const labs = await verifyLabs(this.judge, this.log, {
+      paper,
+      sitting,
+      runs,
+      previous: previous?.evidence,
     });
-    const sitting = { ...ended, tasks };
-    const { saves, reports } = await this.liveRooms(paper, sitting, runs);
+    const unverified = undecided(labs.failed, submission);
+    if (unverified.length > 0) {
+      this.failures.set(seat.id, { basis, unverified });
+      return { result: previous, unverified };
+    }
+    const excluded = labs.failed.filter((lab) => decisions.get(lab) === 'exclude');
+    const withdrawn = [...new Set([...submission.withdrawn, ...excluded])];
     const arrived = {
       ...answersArrived(sitting, acts),
       ...Object.fromEntries(runs.map((run) => [run.room, run.arrived])),
@@ -107,27 +141,37 @@ export class Marks {
       begunAt: time.begunAt,
       finishedAt: time.begunAt + (sitting.finishedAt ?? 0),
       sitting,
-      rooms: saves,
-      result: mark(exam, sitting, stock, reports, withdrawn),
-      held: { title, candidate: name, extraMinutes, countsLate, withdrawn, arrived },
+      rooms: labs.saves,
+      result: mark(paper.exam, sitting, paper.stock, labs.reports, withdrawn),
+      held: { title, candidate: seat.name, extraMinutes, countsLate, withdrawn, arrived },
     };
-    return makeHeldEvidence(exam, stock, content, (text) => this.key.sign(text));
+    const evidence = makeHeldEvidence(paper.exam, paper.stock, content, (text) => this.key.sign(text));
+    const record = { version: (previous?.version ?? 0) + 1, code: newCode(), basis, evidence };
+    await store.addResult({ classId: seat.classId, seat: seat.id }, record, this.exams.now());
+    // Another server may have stored its result first.
+    return { result: await store.result(seat.id), unverified: [] };
   }
+}
 
-  /** A run that does not follow from its log counts like none. */
-  private async liveRooms({ levels }: FullPaper, { tasks }: Sitting, runs: readonly ArrivedRun[]) {
-    const saves: Record<string, unknown> = {};
-    const reports = new Map<string, RoomReport>();
-    for (const task of tasks) {
-      const [level, newest] = [levels[task.id], runs.findLast(({ room }) => room === task.id)];
-      if (task.kind !== 'room' || level === undefined || newest === undefined) continue;
-      const lived = await this.judge.ask<LivedRoom>({ t: 'room', level, seed: task.seed, run: newest.run });
-      if (!lived.ok) continue;
-      saves[task.id] = lived.save;
-      reports.set(task.id, lived.report);
-    }
-    return { saves, reports };
-  }
+const undecided = (labs: readonly string[], { withdrawn, decisions }: Submission): readonly string[] =>
+  labs.filter((lab) => !withdrawn.includes(lab) && !decisions.has(lab));
+
+/** Labs that were submitted but are missing from the evidence. Release 8a3d0fce scored them 0 without a warning. */
+function omittedLabs(evidence: Evidence): readonly string[] {
+  const arrived = evidence.version === 2 ? evidence.held.arrived : {};
+  return Object.keys(evidence.result.rooms).filter((lab) => lab in arrived && !(lab in evidence.rooms));
+}
+
+/** The candidate's finished exam, with the shuffled option letters mapped back to option ids. */
+function finalSitting({ exam, stock }: FullPaper, { candidate, acts, time }: Submission): Sitting {
+  const ended = endedSitting(beginSitting(exam, stock, candidate.seed), acts, time);
+  const tasks = ended.tasks.map((task) => {
+    const item = stock.items.find(({ id }) => id === task.id);
+    return task.kind === 'room' || item === undefined
+      ? task
+      : { ...task, answer: [...asMeant(item, task.answer, candidate.salt)] };
+  });
+  return { ...ended, tasks };
 }
 
 /** When the newest answer to each question came. */

@@ -1,5 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import type { Question } from './judge-worker.ts';
+import type { Question } from './questions.ts';
+
+/** The verifier process is healthy, but the engine threw while replaying this particular run. */
+export class ReplayError extends Error {}
 
 interface Waiting {
   readonly done: (value: never) => void;
@@ -15,7 +18,7 @@ export class JudgeProcess {
   private child: ChildProcess | null = null;
   private readonly waiting = new Map<number, Waiting>();
   private last = 0;
-  /** Counts the processes: whoever has taught one has to teach the next anew. */
+  /** Increases whenever the process exits, which discards its levels and runs. */
   generation = 0;
 
   /** @param file the module of the judge, which lies elsewhere in the package */
@@ -30,32 +33,33 @@ export class JudgeProcess {
     return new Promise<T>((done, failed) => {
       this.waiting.set(id, { done, failed });
       child.send({ id, question }, (error) => {
-        if (error !== null) this.end(error);
+        if (error !== null) this.end(child, error);
       });
     });
   }
 
   async close(): Promise<void> {
-    this.child?.kill();
+    this.child?.kill('SIGKILL');
   }
 
   private begin(): ChildProcess {
     const child = fork(this.file);
     this.child = child;
-    this.generation += 1;
     child.on('message', (message) => {
       const { id, value, problem } = message as { id: number; value?: never; problem?: string };
       const asked = this.waiting.get(id);
       this.waiting.delete(id);
       if (problem === undefined) asked?.done(value as never);
-      else asked?.failed(new Error(problem));
+      else asked?.failed(new ReplayError(problem));
     });
-    child.once('exit', () => this.end(new Error('The judge has ended')));
-    child.once('error', (error) => this.end(error));
+    child.once('exit', () => this.end(child, new Error('The verifier process exited')));
+    child.once('error', (error) => this.end(child, error));
     return child;
   }
 
-  private end(error: Error): void {
+  private end(child: ChildProcess, error: Error): void {
+    if (child !== this.child) return;
+    this.generation += 1;
     this.child = null;
     const asked = [...this.waiting.values()];
     this.waiting.clear();

@@ -1,42 +1,14 @@
-import type { RoomRun } from '#exam';
-import type { CompiledLevel } from '#levels';
-import { Judge, type News } from './judge.ts';
-import { liveRoom } from './live-room.ts';
+import { RunVerifier } from './judge.ts';
+import { answer, type Question } from './questions.ts';
 
-/** What the judge is asked. */
-export type Question =
-  | { readonly t: 'learn'; readonly hash: string; readonly level: CompiledLevel }
-  | { readonly t: 'hear'; readonly news: News }
-  | { readonly t: 'grade'; readonly seat: string }
-  | { readonly t: 'faults'; readonly seats: readonly string[] }
-  | { readonly t: 'forget'; readonly seat: string }
-  | { readonly t: 'room'; readonly level: CompiledLevel; readonly seed: number; readonly run: RoomRun };
-
-const judge = new Judge();
-
-function answer(question: Question): unknown {
-  switch (question.t) {
-    case 'learn':
-      return judge.learn(question.hash, question.level);
-    case 'hear':
-      return judge.hear(question.news);
-    case 'grade':
-      return judge.grade(question.seat);
-    case 'faults':
-      return judge.faults(question.seats);
-    case 'forget':
-      return judge.forget(question.seat);
-    case 'room':
-      return liveRoom(question.level, question.seed, question.run);
-  }
-}
+const verifier = new RunVerifier();
 
 /** An answer that nobody waits for any more is no fault: the server may have been killed. */
 const send = (message: object) => process.send?.(message, undefined, undefined, () => {});
 
-process.on('message', ({ id, question }: { readonly id: number; readonly question: Question }) => {
+process.on('message', async ({ id, question }: { readonly id: number; readonly question: Question }) => {
   try {
-    send({ id, value: answer(question) });
+    send({ id, value: await answer(verifier, question) });
   } catch (error) {
     send({ id, problem: String(error) });
   }
@@ -44,3 +16,5 @@ process.on('message', ({ id, question }: { readonly id: number; readonly questio
 
 // The server is gone: nobody will ask any more.
 process.on('disconnect', () => process.exit());
+// Ctrl+C and service managers signal the whole process group. The server stops this process when it is done with it.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});

@@ -1,90 +1,58 @@
-import {
-  type DeskRow,
-  type Doubt,
-  deskRow,
-  Follower,
-  type LogEntry,
-  type Order,
-  type PossibleFault,
-} from '#classroom';
+import { type AttemptResult, deskRow, type Follower, type PossibleFault } from '#classroom';
 import { possibleFaults } from '#domain';
 import { gradeOf } from '#exam';
 import { canonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
+import { fullLog, type RecordedRun } from '#session';
+import { continueRun, followRun, type RunContext, type Verification } from './follow-run.ts';
 
-/** News of a desk: what came after the part of its log that is known. */
-export interface News {
+export interface LogUpdate extends Omit<RunContext, 'level'> {
   readonly seat: string;
-  readonly levelHash: string;
-  readonly seed: number;
-  readonly attempt: number;
-  /** The entries are all that there are: what was known before is of no use. */
+  readonly levelKey: string;
+  /** If false, `run.entries` holds only the entries since the previous update for this seat. */
   readonly isWhole: boolean;
-  readonly entries: readonly LogEntry[];
-  readonly orders: readonly Order[];
-  readonly now: number;
-  readonly hash: string | null;
+  readonly run: RecordedRun;
 }
 
-/** What has been found out about a desk by living through its log. */
-export interface Finding {
-  readonly row: DeskRow;
-  /** Why the run is not confirmed; null while it is. */
-  readonly doubt: Doubt | null;
-}
+export type Finding = Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults'>;
 
-/** What a run is worth, from 0 to 100. */
+/** A run's grade, from 0 to 100. */
 export interface Grade {
   readonly points: number;
   readonly isOver: boolean;
 }
 
-interface Followed {
-  readonly attempt: number;
-  readonly follower: Follower;
-  readonly doubt: Doubt | null;
-}
-
-/** Lives through the logs of many desks. */
-export class Judge {
+/** Replays class runs, and keeps unfinished ones in memory so that each entry is replayed only once. */
+export class RunVerifier {
   private readonly levels = new Map<string, CompiledLevel>();
-  private readonly desks = new Map<string, Followed>();
+  private readonly followers = new Map<string, Follower>();
 
-  learn(hash: string, level: CompiledLevel): void {
-    this.levels.set(hash, level);
+  loadLevel(key: string, level: CompiledLevel): void {
+    this.levels.set(key, level);
   }
 
-  /** Goes on with a desk from where it was. A run that is in doubt stays so until it begins anew. */
-  hear(news: News): Finding {
-    const level = this.levels.get(news.levelHash);
-    if (level === undefined) throw new Error(`The level ${news.levelHash} is unknown`);
-    const known = this.desks.get(news.seat);
-    const desk =
-      known?.attempt === news.attempt && !news.isWhole
-        ? known
-        : { attempt: news.attempt, follower: new Follower(level, news.seed), doubt: null };
-    const lived = desk.doubt === null ? desk.follower.take(news.entries, news.orders, news) : null;
-    const doubt = lived === null ? desk.doubt : lived.ok ? null : lived.error;
-    this.desks.set(news.seat, { ...desk, doubt });
-    return { row: deskRow(desk.follower.session), doubt };
+  async verify(update: LogUpdate): Promise<Finding> {
+    const { seat, levelKey, orders, run } = update;
+    const level = this.levels.get(levelKey);
+    const known = this.followers.get(seat);
+    this.followers.delete(seat);
+    if (level === undefined) throw new Error(`Level ${levelKey} has not been loaded`);
+    const verification =
+      update.isWhole || known === undefined
+        ? await followRun({ ...update, level }, run)
+        : continueRun(known, orders, run);
+    const finding = findingOf(verification);
+    if (verification.doubt === null && finding.row?.outcome === 'running')
+      this.followers.set(seat, verification.follower);
+    return finding;
   }
 
-  /** What the run of a desk is worth as far as it has been lived through. */
-  grade(seat: string): Grade {
-    const desk = this.desks.get(seat);
-    if (desk === undefined) throw new Error(`The seat ${seat} is unknown`);
-    const { session } = desk.follower;
-    const report = session.report();
-    return { points: gradeOf(report), isOver: report.outcome !== 'running' };
-  }
-
-  /** What could fail now on these desks, and on how many of them. */
+  /** The faults that could be injected now, and the number of these seats that each applies to. */
   faults(seats: readonly string[]): readonly PossibleFault[] {
     const found = new Map<string, PossibleFault>();
     for (const seat of seats) {
-      const world = this.desks.get(seat)?.follower.session.frame().world;
-      if (world?.goal.outcome !== 'running') continue;
-      for (const possible of possibleFaults(world)) {
+      const world = this.followers.get(seat)?.session.frame().world;
+      for (const possible of world === undefined ? [] : possibleFaults(world)) {
         const key = canonical(possible);
         found.set(key, { ...possible, seats: (found.get(key)?.seats ?? 0) + 1 });
       }
@@ -92,7 +60,23 @@ export class Judge {
     return [...found.values()];
   }
 
-  forget(seat: string): void {
-    this.desks.delete(seat);
+  /** Frees the memory held for a seat or a level. */
+  forget(key: string): void {
+    this.followers.delete(key);
+    this.levels.delete(key);
   }
+}
+
+function findingOf({ follower, doubt }: Verification): Finding {
+  if (follower === null) return { row: null, doubt, score: null, faults: 0 };
+  const { session } = follower;
+  const report = session.report();
+  return {
+    row: deskRow(session),
+    doubt,
+    score: doubt === null ? { points: gradeOf(report), medal: report.medal } : null,
+    faults: fullLog(session).filter(
+      ({ actor, command }) => actor === 'instructor' && command.type === 'injectFault',
+    ).length,
+  };
 }

@@ -1,6 +1,8 @@
-import { type Doubt, Follower, type LogEntry } from '#classroom';
+import type { Doubt, LogEntry } from '#classroom';
 import type { RoomReport, RoomRun } from '#exam';
 import type { CompiledLevel } from '#levels';
+import { FIRST_RECORDED_RULES } from '#session';
+import { followRun } from './follow-run.ts';
 
 /** What a room of an exam has come to: its run as a save with its report, or why it is not what its browser says. */
 export type LivedRoom =
@@ -10,13 +12,21 @@ export type LivedRoom =
 /** No run lasts longer than this after its deadline, whatever a browser says: it has ended by then. */
 const BEYOND_MS = 3_600_000;
 
-/** Lives through a room of an exam, in which nobody but the candidate acts. */
-export function liveRoom(level: CompiledLevel, seed: number, { entries, now, hash }: RoomRun): LivedRoom {
-  const last = (entries.at(-1) as LogEntry | undefined)?.at ?? 0;
-  if (Math.max(now, last) > level.setup.deadlineMs + BEYOND_MS)
+/** Verifies an exam lab, in which only the candidate may act. `oldestRules` is the sitting's rules version. */
+export async function liveRoom(
+  level: CompiledLevel,
+  seed: number,
+  run: RoomRun,
+  oldestRules = FIRST_RECORDED_RULES,
+): Promise<LivedRoom> {
+  const entries = run.entries as readonly LogEntry[];
+  if (Math.max(run.now, entries.at(-1)?.at ?? 0) > level.setup.deadlineMs + BEYOND_MS)
     return { ok: false, doubt: { seq: null, why: 'time' } };
-  const lived = new Follower(level, seed).take(entries as readonly LogEntry[], [], { now, hash });
-  if (!lived.ok) return { ok: false, doubt: lived.error };
-  const { medal, objectives } = lived.value.report();
-  return { ok: true, save: lived.value.save(), report: { medal, objectives } };
+  const { follower, doubt } = await followRun(
+    { level, seed, orders: [], oldestRules },
+    { simVersion: oldestRules, ...run, entries },
+  );
+  if (doubt !== null) return { ok: false, doubt };
+  const { medal, objectives } = follower.session.report();
+  return { ok: true, save: follower.session.save(), report: { medal, objectives } };
 }

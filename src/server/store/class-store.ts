@@ -1,10 +1,22 @@
-import type { ClassRecord, Kept, LogEntry, LogMessage, Order, OrderBody, Seat } from '#classroom';
+import {
+  type ClassRecord,
+  type Kept,
+  type LogEntry,
+  type LogMessage,
+  levelKeyOf,
+  type Order,
+  type OrderBody,
+  type Seat,
+} from '#classroom';
+import type { RecordedRun } from '#session';
 import { migrate } from './migrate.ts';
+import { ResultStore } from './result-store.ts';
 import { type Database, insertsOf, type Row, type Statement, type Value } from './sql.ts';
 import { CLASS_TABLES, SEAT_TABLES } from './tables.ts';
 
 /** What a desk last said of itself. */
 export type DeskState = Omit<LogMessage, 't' | 'from' | 'entries'> & {
+  readonly simVersion: number;
   readonly seq: number;
   /** Wall-clock ms of the last message and of the last one with a deed in it. */
   readonly heard: number;
@@ -33,6 +45,7 @@ function classOf(row: Row): ClassRecord {
     id: text(row, 'id'),
     pin: text(row, 'pin'),
     created: Number(row['created']),
+    ...(row['locked'] === 1 ? { isLocked: true } : {}),
     settings: parsed(row, 'settings'),
   };
 }
@@ -46,9 +59,11 @@ const orderOf = (row: Row): Order => ({
 /** Classes, seats, orders and logs. Orders and entries are only ever added. */
 export class ClassStore {
   readonly database: Database;
+  readonly results: ResultStore;
 
   private constructor(database: Database) {
     this.database = database;
+    this.results = new ResultStore(database);
   }
 
   static async open(database: Database): Promise<ClassStore> {
@@ -91,6 +106,10 @@ export class ClassStore {
     return row === undefined ? null : classOf(row);
   }
 
+  async setLocked(id: string, isLocked: boolean): Promise<void> {
+    await this.database.all('update classes set locked = $2 where id = $1', id, Number(isLocked));
+  }
+
   async removeClass(id: string): Promise<void> {
     await this.database.together(
       [...CLASS_TABLES, 'classes'].map((table) => ({
@@ -105,19 +124,27 @@ export class ClassStore {
     const old = (await this.classes()).filter((one) => keptUntil(one) < now);
     if (old.length === 0) return;
     for (const { id } of old) await this.removeClass(id);
-    const played = new Set((await this.classes()).map(({ settings }) => settings.levelHash));
+    const played = new Set((await this.classes()).map(({ settings }) => levelKeyOf(settings)));
     for (const row of await this.database.all('select hash from levels'))
       if (!played.has(text(row, 'hash')))
         await this.database.all('delete from levels where hash = $1', text(row, 'hash'));
   }
 
-  /** False when the class has somebody of that name, or this seat. */
-  async addSeat(seat: Omit<Seat, 'settings'>, tokenHash: string, joined: number): Promise<boolean> {
-    const rows = await this.database.all(
-      'insert into seats values ($1, $2, $3, $4, $5, $6, $7, null) on conflict do nothing returning id',
-      ...[seat.id, seat.classId, seat.name, seat.name.toLowerCase(), tokenHash, seat.seed, joined],
-    );
-    return rows.length === 1;
+  /** Adds a seat, and runs `related` in the same transaction. Returns false if the name is taken. */
+  async addSeat(
+    seat: Omit<Seat, 'settings'>,
+    tokenHash: string,
+    joined: number,
+    related: readonly Statement[] = [],
+  ): Promise<boolean> {
+    await this.database.together([
+      {
+        text: 'insert into seats values ($1, $2, $3, $4, $5, $6, $7, null) on conflict do nothing',
+        values: [seat.id, seat.classId, seat.name, seat.name.toLowerCase(), tokenHash, seat.seed, joined],
+      },
+      ...related,
+    ]);
+    return (await this.seatBy('token', tokenHash))?.id === seat.id;
   }
 
   /** Gives a seat another name; false when the class has somebody of that name. */
@@ -147,20 +174,28 @@ export class ClassStore {
     return rows.map(seatOf);
   }
 
-  /** Somebody with another browser asks for a seat that is taken. */
-  async askForSeat(classId: string, name: string, tokenHash: string): Promise<void> {
-    await this.database.all(
-      'update seats set asks = $3 where class = $1 and called = $2',
-      ...[classId, name.toLowerCase(), tokenHash],
+  /** Records another browser's request for the seat with this name. Returns false if there is no such seat. */
+  async askForSeat(classId: string, name: string, tokenHash: string): Promise<boolean> {
+    const rows = await this.database.all(
+      'update seats set asks = $3 where class = $1 and called = $2 returning id',
+      classId,
+      name.toLowerCase(),
+      tokenHash,
     );
+    return rows.length === 1;
   }
 
-  /** Gives the seat to whoever asked last: from now on only that browser opens it. */
-  async giveSeat(id: string): Promise<void> {
-    await this.database.all(
-      'update seats set token = asks, asks = null where id = $1 and asks is not null',
+  /** Moves the seat to the browser that last requested it. Returns false if no request is pending. */
+  async giveSeat(id: string): Promise<boolean> {
+    const rows = await this.database.all(
+      'update seats set token = asks, asks = null where id = $1 and asks is not null returning id',
       id,
     );
+    return rows.length === 1;
+  }
+
+  async clearSeatRequest(column: 'id' | 'asks', value: string): Promise<void> {
+    await this.database.all(`update seats set asks = null where ${column} = $1`, value);
   }
 
   /** Seats of a class that somebody with another browser asks for. */
@@ -209,6 +244,11 @@ export class ClassStore {
   /** Keeps pieces of many desks at once: one write to the disk for all. */
   async addPieces(pieces: readonly Piece[]): Promise<void> {
     const newest = new Map(pieces.map((piece) => [piece.seat, piece]));
+    const chunks = new Map(
+      pieces
+        .filter(({ entries }) => entries.length > 0)
+        .map((piece) => [`${piece.seat} ${piece.attempt} ${piece.entries[0]?.seq}`, piece]),
+    );
     const statements: Statement[] = [
       ...pieces
         .filter(({ isAnew }) => isAnew)
@@ -220,8 +260,10 @@ export class ClassStore {
       ...insertsOf(
         'pieces',
         ['seat', 'attempt', 'first', 'last', 'class', 'entries'],
-        pieces.filter(({ entries }) => entries.length > 0).map(pieceValues),
-        'on conflict do nothing',
+        [...chunks.values()].map(pieceValues),
+        // After a lost acknowledgment, a desk resends from the same entry and may have added more.
+        `on conflict (seat, attempt, first) do update set last = excluded.last, entries = excluded.entries
+          where excluded.last > pieces.last`,
       ),
       ...insertsOf(
         'states',
@@ -237,10 +279,15 @@ export class ClassStore {
     await this.database.together(statements);
   }
 
-  /** How much of a seat's log is here. */
-  async kept(seat: string): Promise<Kept> {
+  async state(seat: string): Promise<DeskState | null> {
     const [row] = await this.database.all('select body from states where seat = $1', seat);
-    return row === undefined ? { attempt: 1, seq: 0 } : parsed<DeskState>(row);
+    return row === undefined ? null : parsed<DeskState>(row);
+  }
+
+  /** How much of a seat's log has been stored. */
+  async kept(seat: string): Promise<Kept> {
+    const { attempt = 1, seq = 0 } = (await this.state(seat)) ?? {};
+    return { attempt, seq };
   }
 
   async entries(seat: string, { attempt, seq }: Kept): Promise<readonly LogEntry[]> {
@@ -248,9 +295,21 @@ export class ClassStore {
       'select entries from pieces where seat = $1 and attempt = $2 and last > $3 order by first',
       ...[seat, attempt, seq],
     );
-    return rows
+    // Resent chunks can overlap.
+    const entries = rows
       .flatMap((row) => parsed<readonly LogEntry[]>(row, 'entries'))
       .filter((entry) => entry.seq > seq);
+    return [...new Map(entries.map((entry) => [entry.seq, entry])).values()];
+  }
+
+  /** The run that a state describes, omitting the first `after` entries. */
+  async run(
+    seat: string,
+    { attempt, seq, simVersion, earlier, now, hash }: DeskState,
+    after = 0,
+  ): Promise<RecordedRun> {
+    const entries = seq > after ? await this.entries(seat, { attempt, seq: after }) : [];
+    return { simVersion, earlier, now, hash, entries: entries.filter((entry) => entry.seq <= seq) };
   }
 
   /** How the attempts of a seat were left, from one on and before another. */

@@ -1,43 +1,60 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 
-/** A class server in a process of its own that can be killed and started again on the same data. */
+/** A class server in its own process, which can be killed and restarted on the same data. */
 export class ServerProcess {
   readonly url: string;
+  /** The server prints the password only when it first opens a database. */
   password = '';
+  /** Everything that the server has written to standard error. */
+  log = '';
   private child: ChildProcess | null = null;
   private readonly words: readonly string[];
   private readonly program: readonly string[];
 
-  /** @param program what Node is to run: the sources, or the program as the package has it */
+  /** @param program the Node arguments that run the sources or a packaged program */
   constructor(port: number, words: readonly string[], program = ['--import', 'tsx', 'src/cli/program.ts']) {
     this.program = program;
     this.url = `http://127.0.0.1:${port}`;
     this.words = ['--host', '127.0.0.1', '--port', String(port), '--no-open', ...words];
   }
 
-  async start(): Promise<void> {
-    const child = spawn(process.execPath, [...this.program, 'class', ...this.words], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    this.child = child;
-    let said = '';
-    for await (const chunk of child.stdout) {
-      said += String(chunk);
-      if (said.includes('Ctrl+C')) break;
-    }
-    const [, password] = /password (\w+)/.exec(said) ?? [];
-    if (password === undefined) throw new Error(`The server did not start: ${said}`);
-    this.password = password;
+  /** Undefined once the process has exited. */
+  get pid(): number | undefined {
+    return this.child?.pid;
   }
 
-  /** Ends it at once, as a power cut would. */
-  async kill(): Promise<void> {
+  async start(): Promise<void> {
+    const child = spawn(process.execPath, [...this.program, 'class', ...this.words], {
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    this.child = child;
+    child.once('exit', () => {
+      if (this.child === child) this.child = null;
+    });
+    child.stderr.on('data', (chunk) => {
+      this.log += String(chunk);
+    });
+    let output = '';
+    await new Promise<void>((resolve, reject) => {
+      child.stdout.on('data', (chunk) => {
+        output += String(chunk);
+        if (output.includes('Ctrl+C')) resolve();
+      });
+      child.once('close', (code) =>
+        reject(new Error(`The server exited with code ${code}: ${output}${this.log}`)),
+      );
+    });
+    this.password = /password (\w+)/.exec(output)?.[1] ?? this.password;
+  }
+
+  /** Returns the exit code. The default signal simulates a power failure. */
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<number | null> {
     const { child } = this;
-    this.child = null;
-    if (child === null) return;
-    const ended = once(child, 'exit');
-    child.kill('SIGKILL');
-    await ended;
+    if (child === null) return null;
+    const exited = once(child, 'exit');
+    child.kill(signal);
+    const [code] = await exited;
+    return code;
   }
 }

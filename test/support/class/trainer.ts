@@ -28,7 +28,7 @@ export class Trainer {
         if (response.ok) return answer;
         throw new Refused(response.status, answer.code);
       } catch (error) {
-        if (error instanceof Refused || tries === 900) throw error;
+        if ((error instanceof Refused && error.status !== 503) || tries === 900) throw error;
         await new Promise((done) => setTimeout(done, 100));
       }
     }

@@ -15,6 +15,7 @@ const row = (
   standing: Partial<HeldNow> = {},
 ): CandidateRow => ({
   ...{ id: name, name, isAskedFor: false, heard: CLOCK, done: 1, tasks: 16, points: null, isPassed: false },
+  unverified: [],
   now: { ...now, ...standing },
   ...change,
 });
@@ -23,6 +24,7 @@ it('who needs the trainer stands above who is at work, and who has ended below',
   const rows = [
     row('ended', { points: 800 }, { isOver: true }),
     row('working'),
+    row('unverified', { unverified: [{ task: 'lab', titles: {} }] }, { isOver: true }),
     row('new', {}, { begunAt: null, endsAt: null }),
     row('offline', { heard: CLOCK - 20_000 }),
     row('late', {}, { isOver: true, late: 2 }),
@@ -32,7 +34,7 @@ it('who needs the trainer stands above who is at work, and who has ended below',
   const sorted = byState(rows, CLOCK);
   expect(sorted.map((one) => stateOf(one, CLOCK))).toEqual(sorted.map(({ name }) => name));
   expect(sorted.map(({ name }) => name)).toEqual([
-    ...['asked', 'late', 'offline', 'working', 'new', 'ended', 'absent'],
+    ...['unverified', 'asked', 'late', 'offline', 'working', 'new', 'ended', 'absent'],
   ]);
 });
 

@@ -23,8 +23,8 @@ function solved(levelId: string): RoomRun {
 
 it.each(['06-somebody-elses-cluster', '26-another-colleague'])(
   'a run of %s that was played without any help is worth what it is worth with its solution',
-  (id) => {
-    const lived = liveRoom(levelCalled(id), SEED, solved(id));
+  async (id) => {
+    const lived = await liveRoom(levelCalled(id), SEED, solved(id));
     expect(lived).toMatchObject({ ok: true, report: { medal: 'gold' } });
   },
 );
@@ -40,10 +40,16 @@ it('a level that is sent before the end tells neither its solution nor what to d
   expect(texts.map(({ lessons, twists }) => [lessons, twists])).toEqual(texts.map(() => [[], undefined]));
 });
 
-it('a run counts nothing when its world is another one, and its time cannot be endless', () => {
+it('a run fails verification if its hash is wrong or its time is unbounded', async () => {
   const id = '06-somebody-elses-cluster';
   const run = { entries: [], now: 60_000, hash: '0'.repeat(16) };
-  expect(liveRoom(levelCalled(id), SEED, run)).toEqual({ ok: false, doubt: { seq: null, why: 'hash' } });
+  expect(await liveRoom(levelCalled(id), SEED, run)).toEqual({
+    ok: false,
+    doubt: { seq: null, why: 'hash' },
+  });
   const endless = { ...run, now: Number.MAX_SAFE_INTEGER };
-  expect(liveRoom(levelCalled(id), SEED, endless)).toEqual({ ok: false, doubt: { seq: null, why: 'time' } });
+  expect(await liveRoom(levelCalled(id), SEED, endless)).toEqual({
+    ok: false,
+    doubt: { seq: null, why: 'time' },
+  });
 });

@@ -2,12 +2,11 @@ import { expect, it } from 'vitest';
 import { Desk } from '#classroom';
 import { ms } from '#kernel';
 import { createSession } from '#session';
-import { Judge } from '../../../src/server/judge/judge.ts';
-import type { JudgeProcess } from '../../../src/server/judge/judge-process.ts';
-import type { Question } from '../../../src/server/judge/judge-worker.ts';
+import { Attempts } from '../../../src/server/attempts.ts';
 import { Overview } from '../../../src/server/overview.ts';
-import type { ClassStore } from '../../../src/server/store/class-store.ts';
+import type { ClassStore, DeskState } from '../../../src/server/store/class-store.ts';
 import { levelCalled } from '../../levels/support.ts';
+import { InProcessVerifier } from '../../support/class/test-server.ts';
 
 const level = levelCalled('06-somebody-elses-cluster');
 const SEED = 7;
@@ -31,16 +30,15 @@ function overviewOf(current: () => Desk, lie: () => { readonly hash?: string } =
     states: async () => new Map([['a', { ...news(), ...lie(), seq: news().entries.length }]]),
     askedFor: async () => new Set(),
     level: async () => JSON.stringify(level),
-    entries: async (_: string, { seq }: { readonly seq: number }) =>
-      news().entries.filter((entry) => entry.seq > seq),
-    ordersAfter: async () => [],
+    run: async (_: string, state: DeskState, after: number) => ({
+      ...state,
+      entries: news().entries.slice(after),
+    }),
+    pastStates: async () => [],
+    results: { ofSeat: async () => [] },
   } as unknown as ClassStore;
-  const judge = new Judge();
-  const ask = async (question: Question) =>
-    question.t === 'learn'
-      ? judge.learn(question.hash, question.level)
-      : judge.hear((question as never)['news']);
-  return new Overview(store, { generation: 0, ask } as unknown as JudgeProcess);
+  const verifier = new InProcessVerifier();
+  return new Overview(store, verifier, new Attempts(store, verifier, console));
 }
 
 it('a desk whose page was loaded anew, and so stands a little earlier, stays confirmed', async () => {

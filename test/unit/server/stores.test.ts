@@ -3,7 +3,7 @@ import type { LogEntry } from '#classroom';
 import type { NewHeldExam } from '#exam';
 import { ms } from '#kernel';
 import { ClassStore, openPostgres, openSqlite } from '#server';
-import { ExamStore } from '../../../src/server/exam/exam-store.ts';
+import { ExamStore, insertCandidate } from '../../../src/server/exam/exam-store.ts';
 import { LtiStore } from '../../../src/server/lti/lti-store.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import { freePort } from '../../support/serve-built-app.ts';
@@ -25,6 +25,7 @@ const entry = (seq: number): LogEntry => ({
   command: { type: 'pauseNode', node: 'B' },
 });
 const state = {
+  simVersion: 10,
   attempt: 1,
   have: 0,
   now: 5,
@@ -89,8 +90,14 @@ describe.each([
     await store.addPieces([piece([entry(1), entry(2)]), piece([entry(3)])]);
     expect(await store.kept('s1')).toMatchObject({ attempt: 1, seq: 3 });
     expect((await store.entries('s1', { attempt: 1, seq: 1 })).map(({ seq }) => seq)).toEqual([2, 3]);
+    // After a lost acknowledgment, a desk resends entries together with new ones.
+    await store.addPieces([piece([entry(3), entry(4)])]);
+    await store.addPieces([piece([entry(4), entry(5)])]);
+    expect((await store.entries('s1', { attempt: 1, seq: 0 })).map(({ seq }) => seq)).toEqual([
+      1, 2, 3, 4, 5,
+    ]);
     await store.addPieces([{ ...piece([]), attempt: 2, isAnew: true }]);
-    expect(await store.pastStates('s1', 1, 2)).toMatchObject([{ attempt: 1, seq: 3 }]);
+    expect(await store.pastStates('s1', 1, 2)).toMatchObject([{ attempt: 1, seq: 5 }]);
     expect(await store.pastStates('s1', 2, 2)).toEqual([]);
   });
 
@@ -121,7 +128,7 @@ describe.each([
     const of = { classId: 'c1', seat: 's1' };
     await exams.addExam('c1', heldExam, '{}');
     expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([heldExam, '{}']);
-    await exams.addCandidate('c1', 's1', 2 ** 32 - 1, 5);
+    await store.database.together([insertCandidate('s1', 2 ** 32 - 1, 5)]);
     await exams.begin('s1', 1_800_000_000_000);
     await exams.begin('s1', 1_800_000_000_001);
     await exams.giveExtra('s1', 15);

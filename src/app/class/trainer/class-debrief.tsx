@@ -18,7 +18,7 @@ export function ClassDebrief({ now }: { readonly now: ClassNow }) {
   const [isNamed, setNamed] = useState(true);
   const [beside, setBeside] = useState<readonly string[]>([]);
   // A look back is taken at one moment: what desks do meanwhile is for the next one.
-  const [desks] = useState(() => now.desks.filter(({ row }) => row !== null));
+  const [desks] = useState(() => now.desks.filter(({ row, doubt }) => row !== null && doubt === null));
   const runs = useSeatRuns(desks.map(({ id }) => id));
   const endMs = Math.max(1, ...runs.map(({ endMs: end }) => end));
   const shown = isRanked ? runs.toSorted((a, b) => a.lostUserMs - b.lostUserMs) : runs;

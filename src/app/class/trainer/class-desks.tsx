@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../../routes/route.ts';
 import type { Refused } from '../ask-server.ts';
 import { errorText } from '../error-text.ts';
+import { Admission } from './admission.tsx';
 import { ClassHead } from './class-head.tsx';
 import { ClassTools } from './class-tools.tsx';
 import { DeskTable } from './desk-table.tsx';
@@ -23,6 +24,7 @@ export function ClassDesks({ now, problem }: { readonly now: ClassNow; readonly 
           </p>
         )}
         <ClassTools now={now} seats={seats} />
+        <Admission classId={now.class.id} isLocked={now.class.isLocked === true} seats={now.desks} />
         {now.desks.length === 0 ? (
           <p className="app-card class-empty">{t('desk.empty')}</p>
         ) : (

@@ -12,6 +12,7 @@ import { useLevelTexts } from '../../shell/level-title.ts';
 import { useStore } from '../../store/external-store.ts';
 import type { Refused } from '../ask-server.ts';
 import { errorText } from '../error-text.ts';
+import { AccountMenu } from './account-menu.tsx';
 import { NewExamForm } from './exam/new-exam-form.tsx';
 import { useTrainerLink } from './trainer-link.ts';
 
@@ -19,7 +20,7 @@ import { useTrainerLink } from './trainer-link.ts';
 const KEPT_MS = 30 * 24 * 3_600_000;
 
 /** All classes of this server, and the form that makes a new one. */
-export function ClassList({ onLeave }: { readonly onLeave: () => void }) {
+export function ClassList({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation('class');
   const ask = useTrainerLink();
   const [classes, setClasses] = useState<readonly ClassRecord[] | null>(null);
@@ -55,9 +56,7 @@ export function ClassList({ onLeave }: { readonly onLeave: () => void }) {
           <h1 ref={heading} tabIndex={-1}>
             {t('trainer.title')}
           </h1>
-          <button type="button" className="app-button" data-kind="quiet" onClick={onLeave}>
-            {t('trainer.leave')}
-          </button>
+          <AccountMenu onToken={onToken} />
         </header>
         {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">
@@ -148,11 +147,11 @@ function NewClassForm(props: NewClassProps) {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
     const levelId = String(form.get('level'));
-    const isBeside = props.levels.includes(levelId);
+    const isOnServer = props.levels.includes(levelId) || levelIndex.some((level) => level.id === levelId);
     const answer = await ask<ClassRecord>('POST', 'classes', {
       title: String(form.get('title')),
       levelId,
-      ...(isBeside ? {} : { level: await loadAnyLevel(keeper, levelId) }),
+      ...(isOnServer ? {} : { level: await loadAnyLevel(keeper, levelId) }),
       seeds: String(form.get('seeds')),
       clock: String(form.get('clock')),
     });

@@ -12,8 +12,12 @@ import { useClass } from './use-class.ts';
 export function ClassPages({ classId, view }: { readonly classId: string; readonly view: TrainerView }) {
   if (view === 'exam') return <ExamDesk classId={classId} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
-  const Page = view.isPast === true ? SeatDebrief : FollowDesk;
-  return <Page key={view.seat} classId={classId} seatId={view.seat} />;
+  const place = { classId, seatId: view.seat };
+  return view.isPast ? (
+    <SeatDebrief key={view.seat} {...place} attempt={view.attempt} />
+  ) : (
+    <FollowDesk key={view.seat} {...place} />
+  );
 }
 
 function WholeClass(props: {

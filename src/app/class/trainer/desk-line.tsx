@@ -8,7 +8,6 @@ import { type Need, needOf } from './needs.ts';
 import type { ClassNow } from './use-class.ts';
 
 const toneOf: Readonly<Record<Need, Tone>> = {
-  asked: 'warning',
   hand: 'warning',
   doubt: 'alarm',
   outage: 'alarm',
@@ -26,7 +25,7 @@ interface DeskLineProps {
   readonly titles: Readonly<Record<string, string>>;
   readonly isChosen: boolean;
   readonly onToggle: () => void;
-  readonly onLetIn: () => void;
+  readonly onAttempts: () => void;
   readonly onRemove: () => void;
 }
 
@@ -34,7 +33,8 @@ interface DeskLineProps {
 export function DeskLine(props: DeskLineProps) {
   const { t } = useTranslation('class');
   const { desk, now } = props;
-  const { row, acted } = desk;
+  const { acted, attempts } = desk;
+  const row = desk.doubt === null ? desk.row : null;
   return (
     <tr data-need={needOf(desk, now.clock)}>
       <td>
@@ -64,6 +64,19 @@ export function DeskLine(props: DeskLineProps) {
       </td>
       <td className="desk-number">{desk.hints}</td>
       <td>
+        {attempts.length > 0 && (
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            aria-label={t('attempts.show', { count: attempts.length, name: desk.name })}
+            onClick={props.onAttempts}
+          >
+            {attempts.length}
+          </button>
+        )}
+      </td>
+      <td>
         <Actions {...props} />
       </td>
     </tr>
@@ -82,25 +95,19 @@ function NeedCell({ desk, clock }: { readonly desk: DeskOverview; readonly clock
   );
 }
 
-function Objective({ desk: { row }, titles }: Pick<DeskLineProps, 'desk' | 'titles'>) {
+function Objective({ desk: { row, doubt }, titles }: Pick<DeskLineProps, 'desk' | 'titles'>) {
   const { t } = useTranslation('class');
-  if (row === null) return null;
+  if (row === null || doubt !== null) return null;
   const { objective, objectives: all, met } = row;
   if (objective === null) return t('desk.allMet', { all });
   return t('desk.objectiveOf', { met, all, title: titles[objective] ?? objective });
 }
 
-function Actions({ desk, now, onLetIn, onRemove }: DeskLineProps) {
+function Actions({ desk, now, onRemove }: DeskLineProps) {
   const { t } = useTranslation('class');
   const name = <span className="u-hidden"> {desk.name}</span>;
   return (
     <div className="app-row">
-      {desk.isAskedFor && (
-        <button type="button" className="app-button" data-size="small" data-kind="primary" onClick={onLetIn}>
-          {t('desk.letIn')}
-          {name}
-        </button>
-      )}
       {desk.row !== null && (
         <a
           className="app-button"

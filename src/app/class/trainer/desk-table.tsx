@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { DeskOverview } from '#classroom';
+import { type DeskOverview, levelKeyOf } from '#classroom';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { AttemptsDialog } from './attempts-dialog.tsx';
 import { DeskLine } from './desk-line.tsx';
 import { byNeed } from './needs.ts';
 import { useObjectiveTitles } from './objective-titles.ts';
@@ -9,8 +10,17 @@ import { useTrainerLink } from './trainer-link.ts';
 import type { ClassNow } from './use-class.ts';
 
 const columns = [
-  ...(['name', 'needs', 'withoutMail', 'lost', 'objective', 'time', 'idle', 'hints', 'actions'] as const),
-];
+  'name',
+  'needs',
+  'withoutMail',
+  'lost',
+  'objective',
+  'time',
+  'idle',
+  'hints',
+  'attempts',
+  'actions',
+] as const;
 
 /** The desks as a table, whoever needs help first on top. */
 export function DeskTable(props: {
@@ -20,9 +30,13 @@ export function DeskTable(props: {
 }) {
   const { t } = useTranslation('class');
   const { now, chosen } = props;
-  const [leaving, setLeaving] = useState<DeskOverview | null>(null);
-  const ask = useTrainerLink();
-  const titles = useObjectiveTitles(now.class.settings.levelHash);
+  const [dialog, setDialog] = useState<{
+    readonly kind: 'attempts' | 'remove';
+    readonly seat: string;
+  } | null>(null);
+  const selected = now.desks.find(({ id }) => id === dialog?.seat);
+  const close = () => setDialog(null);
+  const titles = useObjectiveTitles(levelKeyOf(now.class.settings));
   const desks = byNeed(now.desks, now.clock);
   const toggle = (id: string) => {
     const next = new Set(chosen);
@@ -57,24 +71,33 @@ export function DeskTable(props: {
               {...{ desk, now, titles }}
               isChosen={chosen.has(desk.id)}
               onToggle={() => toggle(desk.id)}
-              onLetIn={() => void ask('POST', `seats/${desk.id}/give`, {})}
-              onRemove={() => setLeaving(desk)}
+              onAttempts={() => setDialog({ kind: 'attempts', seat: desk.id })}
+              onRemove={() => setDialog({ kind: 'remove', seat: desk.id })}
             />
           ))}
         </tbody>
       </table>
-      {leaving !== null && (
-        <ConfirmDialog
-          title={t('desk.removeTitle', { name: leaving.name })}
-          body={t('desk.removeBody')}
-          confirm={t('desk.remove')}
-          onConfirm={() => {
-            setLeaving(null);
-            void ask('DELETE', `seats/${leaving.id}`);
-          }}
-          onCancel={() => setLeaving(null)}
-        />
+      {dialog?.kind === 'attempts' && selected && (
+        <AttemptsDialog classId={now.class.id} desk={selected} onClose={close} />
       )}
+      {dialog?.kind === 'remove' && selected && <RemoveDialog desk={selected} onClose={close} />}
     </section>
+  );
+}
+
+function RemoveDialog({ desk, onClose }: { readonly desk: DeskOverview; readonly onClose: () => void }) {
+  const { t } = useTranslation('class');
+  const ask = useTrainerLink();
+  return (
+    <ConfirmDialog
+      title={t('desk.removeTitle', { name: desk.name })}
+      body={t('desk.removeBody')}
+      confirm={t('desk.remove')}
+      onConfirm={() => {
+        onClose();
+        void ask('DELETE', `seats/${desk.id}`);
+      }}
+      onCancel={onClose}
+    />
   );
 }

@@ -118,10 +118,14 @@ function FollowStrip(props: {
 }
 
 /** The whole debrief of one desk. */
-export function SeatDebrief({ classId, seatId }: SeatPlace) {
+export function SeatDebrief({
+  classId,
+  seatId,
+  attempt,
+}: SeatPlace & { readonly attempt: number | undefined }) {
   const { t } = useTranslation('class');
   const ask = useTrainerLink();
-  const lived = usePromise(() => liveSeat(ask, seatId), seatId);
+  const lived = usePromise(() => liveSeat(ask, seatId, attempt), `${seatId} ${attempt}`);
   if (lived === null) return <Loading />;
   if (!lived.ok) return <NoSeat problem={lived.error} classId={classId} />;
   const { session, log } = lived.value;
@@ -129,9 +133,9 @@ export function SeatDebrief({ classId, seatId }: SeatPlace) {
     <a
       className="app-button"
       data-kind="primary"
-      href={hrefOf({ screen: 'trainer', classId, view: 'debrief' })}
+      href={hrefOf({ screen: 'trainer', classId, view: attempt === undefined ? 'debrief' : 'desks' })}
     >
-      {t('follow.toAll', { name: log.seat.name })}
+      {t(attempt === undefined ? 'follow.toAll' : 'attempts.back', { name: log.seat.name, attempt })}
     </a>
   );
   return <DebriefView session={session} back={back} />;

@@ -72,7 +72,8 @@ export async function followDesk(
       const { state, entries } = answer.value;
       const { now } = session.frame().world;
       // The trainee went back in time, or his page was loaded anew: what is shown here has not happened any more.
-      if (state.attempt !== attempt || Math.min(state.now, entries[0]?.at ?? now) < now)
+      const isNewSegment = state.simVersion !== (log.state ?? state).simVersion;
+      if (state.attempt !== attempt || isNewSegment || Math.min(state.now, entries[0]?.at ?? now) < now)
         return location.reload();
       for (const entry of entries) {
         session.advanceTo(entry.at);

@@ -1,8 +1,8 @@
-import type { DeskOverview } from '#classroom';
+import type { AttemptResult, DeskOverview } from '#classroom';
 
 /** Why a trainer should look at a desk, the most urgent first. */
 export const needs = [
-  ...(['asked', 'hand', 'doubt', 'outage', 'offline', 'idle', 'fine', 'new', 'won', 'lost'] as const),
+  ...(['hand', 'doubt', 'outage', 'offline', 'idle', 'fine', 'new', 'won', 'lost'] as const),
 ] as const;
 export type Need = (typeof needs)[number];
 
@@ -13,7 +13,6 @@ const IDLE_MS = 5 * 60_000;
 
 /** What a desk needs now. `clock`: the server's wall-clock ms. */
 export function needOf(desk: DeskOverview, clock: number): Need {
-  if (desk.isAskedFor) return 'asked';
   if (desk.isHandRaised) return 'hand';
   if (desk.doubt !== null) return 'doubt';
   if (desk.row === null || desk.heard === null) return 'new';
@@ -28,6 +27,13 @@ export function byNeed(desks: readonly DeskOverview[], clock: number): readonly 
   const lost = ({ row }: DeskOverview) => row?.lostUserMs ?? 0;
   return desks.toSorted(
     (one, other) =>
-      needs.indexOf(needOf(one, clock)) - needs.indexOf(needOf(other, clock)) || lost(other) - lost(one),
+      Number(other.isAskedFor) - Number(one.isAskedFor) ||
+      needs.indexOf(needOf(one, clock)) - needs.indexOf(needOf(other, clock)) ||
+      lost(other) - lost(one),
   );
+}
+
+export function attemptStatus({ attempt, row, doubt }: AttemptResult, desk: DeskOverview) {
+  if (doubt !== null || row === null) return 'unverified';
+  return row.outcome === 'running' && attempt < desk.attempt ? 'abandoned' : row.outcome;
 }

@@ -1,9 +1,9 @@
 import type { TFunction } from 'i18next';
 import { downloadText } from '../../shell/download.ts';
-import { needOf } from './needs.ts';
+import { attemptStatus, needOf } from './needs.ts';
 import type { ClassNow } from './use-class.ts';
 
-const MS_PER_MINUTE = 60_000;
+const minutesOf = (ms: number): number => Math.floor(ms / 60_000);
 
 /** A cell that a spreadsheet shows as it is: what begins like a formula stays text. */
 export function cellOf(value: string | number): string {
@@ -12,21 +12,45 @@ export function cellOf(value: string | number): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
-/** The results of a class, a line for each desk. */
+/** One row per trainee with the current attempt, followed by a summary of the earlier ones. */
 export function resultsOf({ desks, clock }: ClassNow, t: TFunction<'class'>): string {
-  const head = (['name', 'needs', 'lost', 'objective', 'time', 'hints', 'helped'] as const).map((column) =>
-    t(`desk.col.${column}`),
-  );
-  const lines = desks.map((desk) => [
-    desk.name,
-    t(`desk.need.${needOf(desk, clock)}`),
-    Math.floor((desk.row?.lostUserMs ?? 0) / MS_PER_MINUTE),
-    `${desk.row?.met ?? 0} / ${desk.row?.objectives ?? 0}`,
-    Math.floor((desk.row?.now ?? 0) / MS_PER_MINUTE),
-    desk.hints,
-    desk.row?.helped ?? 0,
-  ]);
-  return tableText([head, ...lines]);
+  const columns = [
+    'name',
+    'needs',
+    'lost',
+    'objective',
+    'time',
+    'hints',
+    'helped',
+    'attempts',
+    'earlier',
+  ] as const;
+  const lines = desks.map((desk) => {
+    // An unverified run has no figures. A 0 would read as a perfect score.
+    const row = desk.doubt === null ? desk.row : null;
+    const figures =
+      row === null
+        ? ['', '', '']
+        : [minutesOf(row.lostUserMs), `${row.met} / ${row.objectives}`, minutesOf(row.now)];
+    const earlier = desk.attempts.slice(0, -1).map((result) =>
+      t('attempts.summary', {
+        attempt: result.attempt,
+        status: t(`attempts.status.${attemptStatus(result, desk)}`),
+        lost: result.score && result.row ? minutesOf(result.row.lostUserMs) : '–',
+        faults: result.faults,
+      }),
+    );
+    return [
+      desk.name,
+      t(`desk.need.${needOf(desk, clock)}`),
+      ...figures,
+      desk.hints,
+      row?.helped ?? 0,
+      desk.attempts.length,
+      earlier.join(' | '),
+    ];
+  });
+  return tableText([columns.map((column) => t(`desk.col.${column}`)), ...lines]);
 }
 
 /** A table as a file for spreadsheets. The mark at its beginning tells them that it is UTF-8. */

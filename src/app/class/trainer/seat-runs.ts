@@ -1,8 +1,9 @@
-import type { DeskOverview, LogEntry, Seat } from '#classroom';
-import { type CauseLine, scoreReport } from '#domain';
-import { err, ms, ok, type Result } from '#kernel';
+import { type DeskOverview, type LogEntry, levelKeyOf, type Seat } from '#classroom';
+import type { CauseLine } from '#domain';
+import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { createSession, restoreSession, type Session } from '#session';
+import { replayRun } from '#released';
+import { createSession, type RecordedRun, type Session } from '#session';
 import { type Outage, outagesOf } from '../../debrief/timeline-model.ts';
 import type { Refused } from '../ask-server.ts';
 import type { KeyboardState } from './keyboard.ts';
@@ -12,7 +13,9 @@ import type { AskAsTrainer } from './trainer-link.ts';
 export interface SeatLog {
   readonly seat: Seat;
   readonly state:
-    | (KeyboardState & Pick<DeskOverview, 'attempt'> & { readonly now: number; readonly seq: number })
+    | (KeyboardState &
+        Pick<DeskOverview, 'attempt'> &
+        Omit<RecordedRun, 'entries'> & { readonly seq: number })
     | null;
   readonly entries: readonly LogEntry[];
 }
@@ -42,20 +45,29 @@ export function classLevel(ask: AskAsTrainer, hash: string): Promise<CompiledLev
   return known;
 }
 
-/** Lives through the log of a desk: the same session as there. */
+/** Replays one of a trainee's attempts, by default the current one. */
 export async function liveSeat(
   ask: AskAsTrainer,
   seatId: string,
+  attempt?: number,
 ): Promise<Result<{ readonly session: Session; readonly log: SeatLog }, Refused>> {
-  const answer = await ask<SeatLog>('GET', `seats/${seatId}/log`);
+  const answer = await ask<SeatLog>(
+    'GET',
+    `seats/${seatId}/${attempt === undefined ? 'log' : `attempts/${attempt}`}`,
+  );
   if (!answer.ok) return answer;
   const { seat, state, entries } = answer.value;
-  const level = await classLevel(ask, seat.settings.levelHash);
+  const level = await classLevel(ask, levelKeyOf(seat.settings));
   if (level === null) return err({ code: 'noServer', detail: '' });
   const { seed } = seat;
-  const session =
-    state === null ? createSession({ level, seed }) : restoreSession(level, seed, entries, ms(state.now));
-  return ok({ session, log: answer.value });
+  // The hash is not checked, so that the instructor can also inspect a run that failed verification.
+  const replayed =
+    state === null
+      ? ok(createSession({ level, seed }))
+      : await replayRun(level, seed, { ...state, entries, hash: null });
+  return replayed.ok
+    ? ok({ session: replayed.value, log: answer.value })
+    : err({ code: 'notReplayable', detail: '' });
 }
 
 /** What a look back at the whole class shows of one desk. */
@@ -64,9 +76,6 @@ export async function readSeatRun(ask: AskAsTrainer, seatId: string): Promise<Se
   if (!lived.ok) return null;
   const { session, log } = lived.value;
   const { world } = session.frame();
-  const { lostUserMs, causes } = scoreReport(world, {
-    horizonMs: session.level.horizonMs,
-    floorUserMs: null,
-  });
+  const { lostUserMs, causes } = session.report();
   return { id: seatId, name: log.seat.name, endMs: world.now, lostUserMs, causes, outages: outagesOf(world) };
 }

@@ -26,25 +26,20 @@ export function TrainerScreen({
   const kept = usePromise(async () => String((await keeper.read(KEY)) ?? ''), KEY);
   const [given, setGiven] = useState<string | null>(null);
   const token = given ?? kept;
-  const leave = useCallback(() => {
-    void keeper.remove(KEY);
-    setGiven('');
-  }, [keeper]);
-  const link = useMemo(() => trainerLink(token ?? '', leave), [token, leave]);
+  const setToken = useCallback(
+    (next: string) => {
+      void (next === '' ? keeper.remove(KEY) : keeper.write(KEY, next));
+      setGiven(next);
+    },
+    [keeper],
+  );
+  const link = useMemo(() => trainerLink(token ?? '', () => setToken('')), [token, setToken]);
   if (token === null) return <Loading />;
-  if (token === '')
-    return (
-      <LogOn
-        onToken={(next) => {
-          void keeper.write(KEY, next);
-          setGiven(next);
-        }}
-      />
-    );
+  if (token === '') return <LogOn onToken={setToken} />;
   return (
     <TrainerLinkProvider value={link}>
       {classId === null ? (
-        <ClassList onLeave={leave} />
+        <ClassList onToken={setToken} />
       ) : (
         <ClassPages key={classId} classId={classId} view={view} />
       )}

@@ -10,6 +10,8 @@ export function Appealing(props: {
   readonly held: HeldExam;
   readonly task: string;
   readonly news: ResultNews;
+  /** The task does not count for this candidate. */
+  readonly isExcluded: boolean;
   readonly onSaid: () => void;
 }) {
   const { t } = useTranslation('exam');
@@ -22,6 +24,7 @@ export function Appealing(props: {
       {withdrawn !== undefined && (
         <p className="app-notice">{t('appeal.withdrawn', { why: withdrawn.why })}</p>
       )}
+      {withdrawn === undefined && props.isExcluded && <p className="app-notice">{t('appeal.excluded')}</p>}
       {appeal !== undefined && (
         <p>
           {t('appeal.yours', { said: appeal.said })}

@@ -16,6 +16,8 @@ export function HeldCertificate({ result, back }: { readonly result: HeldResult;
       <div className="certificate-check">
         <QrCode text={address} label={t('held.scan', { address })} />
         <p>
+          <strong>{t('held.code', { code: code.replace(/.{4}(?=.)/g, '$&-') })}</strong>
+          <br />
           {t('held.check')}
           <br />
           <a href={address}>{address}</a>

@@ -1,6 +1,7 @@
 import {
   type Act,
   afterActs,
+  type ExamScore,
   type HeldNow,
   type HeldResult,
   type HeldSeat,
@@ -10,6 +11,7 @@ import {
 } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
+import { recordRun, type SaveFile } from '#session';
 import { askServer, type Refused } from '../../class/ask-server.ts';
 import type { Services } from '../../services.ts';
 import { createStore, type Store } from '../../store/external-store.ts';
@@ -30,18 +32,10 @@ import {
 /** How often the time is looked at, and how often the server hears that somebody is there, in ms. */
 const LOOK_EVERY_MS = 1000;
 const STILL_HERE_MS = 5000;
+/** Short enough that a stalled sync is retried within the grace period at the end of an exam. */
+const SYNC_TIMEOUT_MS = 8000;
 
 type Answer = HeldSeat<CompiledLevel>;
-
-/** What a save says of its run. */
-const runOf = ({ save }: RunRecord): RoomRun => {
-  const { log, at, hash } = save as {
-    readonly log: readonly unknown[];
-    readonly at: number;
-    readonly hash: string;
-  };
-  return { entries: log, now: at, hash };
-};
 
 /**
  * An exam that the class server holds, at a candidate's. All that is done is kept here first and then sent, again and again until
@@ -119,7 +113,7 @@ export class HeldExam {
 
   /** Notes what was done in a room. */
   readonly keepRun = (run: RunRecord): void => {
-    const [before, next] = [this.runs.get(run.levelId), runOf(run)];
+    const [before, next] = [this.runs.get(run.levelId), recordRun(run.save as SaveFile)];
     if (before?.hash === next.hash && before.now === next.now) return;
     this.noteRun(run.levelId, next);
     this.waiting.set(run.levelId, next);
@@ -149,6 +143,10 @@ export class HeldExam {
   /** What came of the exam, once it has ended. */
   result(): Promise<Result<HeldResult, Refused>> {
     return this.ask('GET', 'exam/result');
+  }
+
+  score(): Promise<Result<ExamScore, Refused>> {
+    return this.ask('GET', 'exam/score');
   }
 
   /** What may have changed of the result. */
@@ -224,7 +222,11 @@ export class HeldExam {
 
   private async ask<T>(method: 'GET' | 'POST', path: string, body?: unknown): Promise<Result<T, Refused>> {
     const { token } = this.record.get();
-    const answer = await askServer<T>(method, path, { token, body });
+    const answer = await askServer<T>(method, path, {
+      token,
+      body,
+      ...(path === 'exam/news' ? { timeoutMs: SYNC_TIMEOUT_MS } : {}),
+    });
     this.isUp.set(answer.ok || answer.error.code !== 'noServer');
     if (!answer.ok && answer.error.code === 'noSeat') {
       this.close();
@@ -277,6 +279,7 @@ async function takeRooms(
     if (own !== undefined) held.keepRun(own as RunRecord);
     if (own !== undefined || level === undefined || run === undefined) continue;
     const { runFrom } = await import('./run-from.ts');
-    await keeper.write(key, runFrom(level, task.seed, run));
+    const restored = await runFrom(level, task.seed, run);
+    if (restored !== null) await keeper.write(key, restored);
   }
 }

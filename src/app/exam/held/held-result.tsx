@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import type { HeldResult, ResultNews } from '#exam';
 import type { CompiledLevel } from '#levels';
 import type { Route } from '../../routes/route.ts';
-import { NoticePage } from '../../shell/notice-page.tsx';
 import { useStore } from '../../store/external-store.ts';
 import { ResultView } from '../result-view.tsx';
 import { Appealing } from './appealing.tsx';
@@ -11,6 +10,7 @@ import { useHeadingFocus } from './heading-focus.ts';
 import { HeldCertificate } from './held-certificate.tsx';
 import type { HeldExam } from './held-exam.ts';
 import { HeldPlace } from './held-place.tsx';
+import { type Pending, PendingResult, pendingState } from './pending-result.tsx';
 
 /** How often it is asked whether the result has changed, in ms. */
 const LOOK_EVERY_MS = 10_000;
@@ -27,14 +27,8 @@ interface HeldResultProps {
 /** What came of an exam that the server has held. It may change: a question can be withdrawn. */
 export function HeldResultPage({ held, pin, part }: HeldResultProps) {
   const { t } = useTranslation('exam');
-  const { known, look } = useResult(held);
-  const isUp = useStore(held.isUp);
-  if (known === null)
-    return (
-      <NoticePage tone={isUp ? 'neutral' : 'warning'} title={t('held.marking')} actions={null}>
-        <p role="status">{t(isUp ? 'held.soon' : 'held.resultLater')}</p>
-      </NoticePage>
-    );
+  const { known, pending, look } = useResult(held);
+  if (known === null) return <PendingResult held={held} pending={pending} />;
   const { result, news } = known;
   const { evidence, items, objectives } = result;
   const { exam } = held.record.get().facts;
@@ -55,7 +49,14 @@ export function HeldResultPage({ held, pin, part }: HeldResultProps) {
           missing={null}
           back={{ page: { screen: 'course', unknown: null }, text: t('held.course') }}
           lead={<News held={held} result={result} />}
-          below={(task) => <Appealing key={task} {...{ held, task, news }} onSaid={look} />}
+          below={(task) => (
+            <Appealing
+              key={task}
+              {...{ held, task, news }}
+              isExcluded={evidence.version === 2 && evidence.held.withdrawn.includes(task)}
+              onSaid={look}
+            />
+          )}
         />
       )}
     </HeldPlace>
@@ -68,8 +69,13 @@ interface Known {
 }
 
 /** Asks for the result, and again whether it has changed; `look` asks at once. */
-function useResult(held: HeldExam): { readonly known: Known | null; readonly look: () => void } {
+function useResult(held: HeldExam): {
+  readonly known: Known | null;
+  readonly pending: Pending;
+  readonly look: () => void;
+} {
   const [known, setKnown] = useState<Known | null>(null);
+  const [pending, setPending] = useState<Pending>({ kind: 'grading' });
   const [round, setRound] = useState(0);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each round asks at once
   useEffect(() => {
@@ -82,9 +88,11 @@ function useResult(held: HeldExam): { readonly known: Known | null; readonly loo
         const answer = await held.result();
         result = answer.ok ? answer.value : result;
       }
+      const waiting = news.ok ? null : await pendingState(held, news.error);
       if (!isWanted) return;
+      if (waiting !== null) setPending(waiting);
       if (news.ok && result !== null) setKnown({ result, news: news.value });
-      timer = setTimeout(() => void ask(), result === null ? WAIT_MS : LOOK_EVERY_MS);
+      timer = setTimeout(() => void ask(), result === null && waiting === null ? WAIT_MS : LOOK_EVERY_MS);
     };
     void ask();
     return () => {
@@ -92,7 +100,7 @@ function useResult(held: HeldExam): { readonly known: Known | null; readonly loo
       clearTimeout(timer);
     };
   }, [held, round]);
-  return { known, look: () => setRound((count) => count + 1) };
+  return { known, pending, look: () => setRound((count) => count + 1) };
 }
 
 /** Says that the exam was marked anew since somebody last looked, and that something came too late. */

@@ -1,13 +1,14 @@
-import type { LogEntry } from '#classroom';
 import type { RoomRun } from '#exam';
-import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { restoreSession } from '#session';
+import { replayRun } from '#released';
+import type { RecordedRun } from '#session';
 import type { RunRecord } from '../../store/runs.ts';
 
-/** The run of a room as the server has it, made into one that this browser keeps. */
-export function runFrom(level: CompiledLevel, seed: number, { entries, now }: RoomRun): RunRecord {
-  const session = restoreSession(level, seed, entries as readonly LogEntry[], ms(now));
+/** Rebuilds a lab from the server's copy. Returns null if its log cannot be replayed. */
+export async function runFrom(level: CompiledLevel, seed: number, run: RoomRun): Promise<RunRecord | null> {
+  const replayed = await replayRun(level, seed, { ...(run as RecordedRun), hash: null });
+  if (!replayed.ok) return null;
+  const session = replayed.value;
   const { outcome } = session.frame().world.goal;
   return {
     ...{ version: 1, levelId: level.id, save: session.save(), outcome },

@@ -8,7 +8,6 @@ export function CandidateLine(props: {
   readonly one: CandidateRow;
   /** The server's wall-clock ms. */
   readonly clock: number;
-  readonly onLetIn: () => void;
   readonly onLate: () => void;
   readonly onExtra: () => void;
   readonly onRemove: () => void;
@@ -48,7 +47,6 @@ export function CandidateLine(props: {
       </td>
       <td>
         <div className="app-row">
-          {one.isAskedFor && button(t('desk.letIn'), props.onLetIn, 'primary')}
           {now.late > 0 && button(t('exam.letCount'), props.onLate, 'primary')}
           {!now.isOver && button(t('exam.giveExtra'), props.onExtra)}
           {button(t('desk.remove'), props.onRemove, 'quiet')}

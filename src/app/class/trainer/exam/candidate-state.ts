@@ -2,7 +2,7 @@ import type { CandidateRow } from '#exam';
 
 /** How a candidate stands, whoever needs the trainer first. */
 export const candidateStates = [
-  ...(['asked', 'late', 'offline', 'working', 'new', 'ended', 'absent'] as const),
+  ...(['unverified', 'asked', 'late', 'offline', 'working', 'new', 'ended', 'absent'] as const),
 ] as const;
 export type CandidateState = (typeof candidateStates)[number];
 
@@ -10,7 +10,8 @@ export type CandidateState = (typeof candidateStates)[number];
 const SILENT_MS = 15_000;
 
 /** How somebody stands now. `clock`: the server's wall-clock ms. */
-export function stateOf({ isAskedFor, now, heard }: CandidateRow, clock: number): CandidateState {
+export function stateOf({ unverified, isAskedFor, now, heard }: CandidateRow, clock: number): CandidateState {
+  if (unverified.length > 0) return 'unverified';
   if (isAskedFor) return 'asked';
   if (now.late > 0) return 'late';
   if (now.isOver) return now.begunAt === null ? 'absent' : 'ended';

@@ -6,6 +6,7 @@ import { hrefOf } from '../../../routes/route.ts';
 import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
 import { Loading } from '../../../shell/loading.tsx';
 import { errorText } from '../../error-text.ts';
+import { Admission } from '../admission.tsx';
 import { ClassHead } from '../class-head.tsx';
 import { NoClass } from '../no-class.tsx';
 import { Appeals } from './appeals.tsx';
@@ -13,6 +14,8 @@ import { CandidateLine } from './candidate-line.tsx';
 import { byState } from './candidate-state.ts';
 import { downloadExamResults } from './exam-results.ts';
 import { ExtraDialog } from './extra-dialog.tsx';
+import { ReviewRelease } from './review-release.tsx';
+import { UnverifiedLabs } from './unverified-labs.tsx';
 import { useExam } from './use-exam.ts';
 
 const columns = ['name', 'state', 'done', 'left', 'extra', 'result', 'actions'] as const;
@@ -33,6 +36,12 @@ export function ExamDesk({ classId }: { readonly classId: string }) {
           </p>
         )}
         <Facts now={now} />
+        {now.isReviewHeld && <ReviewRelease now={now} onRelease={() => act(`exams/${classId}/release`)} />}
+        <Admission classId={classId} isLocked={now.isLocked} seats={now.candidates} />
+        <UnverifiedLabs
+          candidates={now.candidates}
+          onDecide={(seat, body) => act(`candidates/${seat}/lab`, body)}
+        />
         {now.candidates.length === 0 ? (
           <p className="app-card class-empty">{t('desk.empty')}</p>
         ) : (
@@ -109,7 +118,6 @@ function Candidates({
               key={one.id}
               one={one}
               clock={now.clock}
-              onLetIn={() => act(`seats/${one.id}/give`)}
               onLate={() => act(`candidates/${one.id}/late`)}
               onExtra={() => setAsking({ what: 'extra', of: one })}
               onRemove={() => setAsking({ what: 'remove', of: one })}

@@ -11,7 +11,11 @@ export function examResultsOf({ candidates, clock }: HeldOverview, t: TFunction<
     ...[t('exam.points'), t('exam.isPassed')],
   ];
   const lines = candidates.map((one) => [
-    ...[one.name, t(`exam.state.${stateOf(one, clock)}`), `${one.done} / ${one.tasks}`],
+    ...[
+      one.name,
+      t(`exam.state.${stateOf({ ...one, isAskedFor: false }, clock)}`),
+      `${one.done} / ${one.tasks}`,
+    ],
     ...[one.now.extraMinutes, one.points ?? ''],
     one.points === null ? '' : t(one.isPassed ? 'exam.yes' : 'exam.no'),
   ]);

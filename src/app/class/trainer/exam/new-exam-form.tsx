@@ -28,6 +28,7 @@ function wantedIn(form: FormData): NewHeldExam {
     password: text('password'),
     draw: text('draw') === 'same' ? 'same' : 'own',
     keptDays: Number(text('keptDays')),
+    holdReview: form.has('holdReview'),
   };
 }
 
@@ -107,6 +108,9 @@ function Fields({ exams }: { readonly exams: readonly ExamOffer[] }) {
           </label>
         ))}
       </fieldset>
+      <label className="class-choice">
+        <input type="checkbox" name="holdReview" defaultChecked /> {t('review.hold')}
+      </label>
       {field('keptDays', { type: 'number', min: 1, max: 3660, required: true, defaultValue: 365 })}
     </>
   );

@@ -1,0 +1,34 @@
+import { useTranslation } from 'react-i18next';
+import { ActionButton } from './action-button.tsx';
+
+interface AdmissionProps {
+  readonly classId: string;
+  readonly isLocked: boolean;
+  readonly seats: readonly { readonly id: string; readonly name: string; readonly isAskedFor: boolean }[];
+}
+
+/** Controls who can join a class or sitting: the admission lock, and requests to take over a seat. */
+export function Admission({ classId, isLocked, seats }: AdmissionProps) {
+  const { t } = useTranslation('class');
+  return (
+    <section aria-label={t('admission.title')} aria-live="polite">
+      <div className="class-tools">
+        <ActionButton
+          label={t(isLocked ? 'admission.unlock' : 'admission.lock')}
+          path={`classes/${classId}/admission`}
+          body={{ isLocked: !isLocked }}
+        />
+        <span className="class-quiet">{t(isLocked ? 'admission.locked' : 'admission.open')}</span>
+      </div>
+      {seats
+        .filter(({ isAskedFor }) => isAskedFor)
+        .map(({ id, name }) => (
+          <div key={id} className="app-notice class-tools">
+            <span>{t('admission.request', { name })}</span>
+            <ActionButton label={t('desk.letIn')} subject={name} path={`seats/${id}/give`} kind="primary" />
+            <ActionButton label={t('admission.deny')} subject={name} path={`seats/${id}/deny`} />
+          </div>
+        ))}
+    </section>
+  );
+}

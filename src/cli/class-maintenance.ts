@@ -1,0 +1,38 @@
+import { ClassStore, createBackup, type Database, InstructorAccount, restoreBackup } from '#server';
+import { dataFolderOf, type StorageOptions, withStorage } from './class-storage.ts';
+import { exitCodes, type Output } from './output.ts';
+
+/** Runs a task, closes the database and prints the task's message. */
+function runTask(
+  options: StorageOptions,
+  access: 'exclusive' | 'shared',
+  output: Output,
+  task: (database: Database) => Promise<string>,
+): Promise<number> {
+  return withStorage(options, access, output, async (database) => {
+    const message = await task(database);
+    await database.close();
+    output.line(message);
+    return exitCodes.ok;
+  });
+}
+
+export const backUp = (file: string, options: StorageOptions, output: Output): Promise<number> =>
+  runTask(options, 'shared', output, async (database) => {
+    await createBackup(database, dataFolderOf(options), file);
+    return `Backup written to ${file}. Store it securely: it contains names, results and signing keys.`;
+  });
+
+export const restore = (file: string, options: StorageOptions, output: Output): Promise<number> =>
+  runTask(options, 'exclusive', output, async (database) => {
+    await restoreBackup(database, dataFolderOf(options), file);
+    const classes = await (await ClassStore.open(database)).classes();
+    return `Backup restored (classes and sittings: ${classes.length}). Sign in with the password that was valid when it was taken.`;
+  });
+
+export const resetPassword = (options: StorageOptions, output: Output): Promise<number> =>
+  runTask(options, 'shared', output, async (database) => {
+    await ClassStore.open(database);
+    const password = await new InstructorAccount(database).setPassword();
+    return `New instructor password: ${password}\nAll instructor sessions have been signed out.`;
+  });

@@ -1,0 +1,69 @@
+import { createReadStream, createWriteStream, existsSync, renameSync, rmSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { pipeline } from 'node:stream/promises';
+import { createGunzip, createGzip } from 'node:zlib';
+import { z } from 'zod/mini';
+import { OWNER_ONLY } from '../store/data-folder.ts';
+import { StorageError } from '../store/storage-error.ts';
+
+/** The files and folders in the data folder that a backup includes. */
+export const CONTENT_PATH = /^(?:lti\.json|levels|exams|items)(?:\/|$)/i;
+
+const isContentPath = (path: string) => CONTENT_PATH.test(path) && !path.split(/[/\\]/).includes('..');
+
+const recordSchema = z.union([
+  z.object({ table: z.string(), row: z.record(z.string(), z.nullable(z.union([z.string(), z.number()]))) }),
+  z.object({ path: z.string().check(z.refine(isContentPath)), base64: z.string() }),
+  z.object({ format: z.literal('cluster-room-backup'), version: z.literal(1), schema: z.string() }),
+]);
+
+/** One line of a backup, which is gzip-compressed JSON Lines. The header comes first. */
+export type BackupRecord = z.infer<typeof recordSchema>;
+
+/** Writes under a temporary name first, so that an interrupted backup is never mistaken for a complete one. */
+export async function writeBackupFile(file: string, records: AsyncIterable<BackupRecord>): Promise<void> {
+  if (existsSync(file)) throw new StorageError(`${file} already exists. Choose a different file name.`);
+  const partial = `${file}.${process.pid}.partial`;
+  async function* lines() {
+    for await (const record of records) yield `${JSON.stringify(record)}\n`;
+  }
+  try {
+    await pipeline(
+      lines,
+      createGzip(),
+      createWriteStream(partial, { mode: OWNER_ONLY.file, flags: 'wx', flush: true }),
+    );
+    renameSync(partial, file);
+  } catch (error) {
+    if (existsSync(partial)) rmSync(partial);
+    if (error instanceof StorageError) throw error;
+    throw new StorageError(
+      `The backup could not be written (${(error as Error).message}). Check the path, its permissions and the free disk space.`,
+    );
+  }
+}
+
+export async function* readBackupFile(file: string): AsyncGenerator<BackupRecord> {
+  const input = createGunzip();
+  // A read error destroys `input`, and so surfaces in the loop below.
+  pipeline(createReadStream(file), input).catch(() => {});
+  try {
+    for await (const line of createInterface({ input })) yield recordSchema.parse(JSON.parse(line));
+  } catch (error) {
+    const { syscall, code } = error as NodeJS.ErrnoException;
+    throw syscall === undefined
+      ? invalidBackup(file)
+      : new StorageError(`${file} cannot be read (${code}). Check its path and permissions.`);
+  } finally {
+    // Readline re-emits errors from its input, even after the loop has ended.
+    input
+      .removeAllListeners('error')
+      .on('error', () => {})
+      .destroy();
+  }
+}
+
+export const invalidBackup = (file: string): StorageError =>
+  new StorageError(
+    `${file} is damaged or is not a backup. Use a file created by "cluster-room class backup".`,
+  );

@@ -1,0 +1,68 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { sql } from 'kysely';
+import { OWNER_ONLY } from '../store/data-folder.ts';
+import { MIGRATIONS, migrate, requireKnownSchema, schemaVersion } from '../store/migrate.ts';
+import type { Database } from '../store/sql.ts';
+import { StorageError } from '../store/storage-error.ts';
+import { DATA_TABLES } from '../store/tables.ts';
+import { invalidBackup, readBackupFile } from './backup-file.ts';
+import { existingDataTables } from './create-backup.ts';
+
+/**
+ * Browsers may have received orders that were issued after the backup, and would ignore new orders that reused those
+ * numbers. Numbering therefore resumes after a gap.
+ */
+const ORDER_NUMBER_GAP = 100_000;
+
+/** Restores a backup into an empty database of either kind. It never overwrites data. */
+export async function restoreBackup(database: Database, folder: string, file: string): Promise<void> {
+  const schema = await validate(file, folder);
+  await requireEmpty(database, schema);
+  await migrate(database, Object.fromEntries(Object.entries(MIGRATIONS).filter(([name]) => name <= schema)));
+  try {
+    await database.kysely.transaction().execute(async (transaction) => {
+      for await (const record of readBackupFile(file)) {
+        if ('table' in record) await transaction.insertInto(record.table).values(record.row).execute();
+        if ('path' in record) writeContent(join(folder, record.path), record.base64);
+      }
+      await sql`update classes set orders = orders + ${ORDER_NUMBER_GAP}`.execute(transaction);
+    });
+  } catch (error) {
+    throw new StorageError(
+      `The restore failed (${(error as Error).message}). Check disk space and permissions, then try again.`,
+    );
+  }
+  await migrate(database);
+}
+
+/** Reads the whole backup before anything is written. Returns its schema version. */
+async function validate(file: string, folder: string): Promise<string> {
+  let schema: string | null = null;
+  for await (const record of readBackupFile(file)) {
+    if ('schema' in record) {
+      schema = record.schema;
+      requireKnownSchema(schema, 'backup');
+    } else if ('path' in record) {
+      const path = join(folder, record.path);
+      if (existsSync(path) && readFileSync(path, 'base64') !== record.base64)
+        throw new StorageError(`${path} differs from the backup. Restore into a new --data folder.`);
+    } else if (!DATA_TABLES.includes(record.table)) throw invalidBackup(file);
+  }
+  if (schema === null) throw invalidBackup(file);
+  return schema;
+}
+
+async function requireEmpty(database: Database, schema: string): Promise<void> {
+  const tables = await existingDataTables(database);
+  const rows = await Promise.all(tables.map((table) => database.all(`select 1 from ${table} limit 1`)));
+  if (rows.flat().length > 0 || ((await schemaVersion(database)) ?? schema) > schema)
+    throw new StorageError(
+      'The target database is not empty. Restore into a new --data folder or an empty PostgreSQL database.',
+    );
+}
+
+function writeContent(path: string, base64: string): void {
+  mkdirSync(dirname(path), { recursive: true, mode: OWNER_ONLY.folder });
+  writeFileSync(path, base64, { encoding: 'base64', mode: OWNER_ONLY.file });
+}

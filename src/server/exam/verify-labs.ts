@@ -1,0 +1,63 @@
+import type { FastifyBaseLogger } from 'fastify';
+import type { Evidence, RoomReport, Sitting } from '#exam';
+import type { SaveFile } from '#session';
+import { type JudgeProcess, ReplayError } from '../judge/judge-process.ts';
+import type { LivedRoom } from '../judge/live-room.ts';
+import type { ArrivedRun } from './exam-store.ts';
+import type { FullPaper } from './full-paper.ts';
+
+export interface VerifiedLabs {
+  readonly saves: Record<string, unknown>;
+  readonly reports: Map<string, RoomReport>;
+  /** The labs whose runs could not be verified. */
+  readonly failed: string[];
+}
+
+interface Submission {
+  readonly paper: FullPaper;
+  readonly sitting: Sitting;
+  readonly runs: readonly ArrivedRun[];
+  /** The candidate's previous evidence. The labs that it contains are not replayed again. */
+  readonly previous: Evidence | undefined;
+}
+
+export async function verifyLabs(
+  judge: JudgeProcess,
+  log: FastifyBaseLogger,
+  { paper, sitting, runs, previous }: Submission,
+): Promise<VerifiedLabs> {
+  const labs: VerifiedLabs = { saves: {}, reports: new Map(), failed: [] };
+  for (const task of sitting.tasks) {
+    const level = paper.levels[task.id];
+    const latest = runs.findLast(({ room }) => room === task.id);
+    if (task.kind !== 'room' || level === undefined || latest === undefined) continue;
+    const question = {
+      t: 'room',
+      level,
+      seed: task.seed,
+      run: latest.run,
+      oldestRules: paper.simVersion,
+    } as const;
+    const lab =
+      storedLab(previous, latest) ??
+      (await judge.ask<LivedRoom>(question).catch((error: unknown) => {
+        if (error instanceof ReplayError) return { ok: false, doubt: error.message } as const;
+        throw error;
+      }));
+    if (lab.ok) {
+      labs.saves[task.id] = lab.save;
+      labs.reports.set(task.id, lab.report);
+    } else {
+      labs.failed.push(task.id);
+      log.warn({ lab: task.id, reason: lab.doubt }, 'An exam lab could not be verified');
+    }
+  }
+  return labs;
+}
+
+function storedLab(evidence: Evidence | undefined, { room, arrived }: ArrivedRun): LivedRoom | null {
+  const save = evidence?.rooms[room] as SaveFile | undefined;
+  if (save === undefined || evidence?.version !== 2 || evidence.held.arrived[room] !== arrived) return null;
+  const objectives = save.world.goal.objectives.map(({ metAt }) => ({ metAtMs: metAt }));
+  return { ok: true, save, report: save.report ?? { medal: 'none', objectives } };
+}

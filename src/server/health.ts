@@ -1,0 +1,19 @@
+import type { FastifyInstance } from 'fastify';
+import type { Database } from './store/sql.ts';
+
+/** Reports the state of the database connection, to load balancers and in the log. */
+export function addHealthRoute(app: FastifyInstance, database: Database): void {
+  database.onNews((message) => {
+    if (message === 'disconnected') app.log.error('The database connection was lost; reconnecting');
+    if (message === 'reconnected') app.log.warn('The database connection was restored');
+  });
+
+  app.get('/class/health', async (_request, reply) => {
+    const isHealthy = await database.all('select id from classes limit 1').then(
+      () => true,
+      () => false,
+    );
+    reply.header('cache-control', 'no-store').code(isHealthy ? 200 : 503);
+    return { status: isHealthy ? 'ok' : 'unavailable' };
+  });
+}

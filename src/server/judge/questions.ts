@@ -1,0 +1,33 @@
+import type { RoomRun } from '#exam';
+import type { CompiledLevel } from '#levels';
+import type { LogUpdate, RunVerifier } from './judge.ts';
+import { liveRoom } from './live-room.ts';
+
+/** A request to the verifier process. */
+export type Question =
+  | { readonly t: 'loadLevel'; readonly key: string; readonly level: CompiledLevel }
+  | { readonly t: 'verify'; readonly update: LogUpdate }
+  | { readonly t: 'faults'; readonly seats: readonly string[] }
+  | { readonly t: 'forget'; readonly key: string }
+  | {
+      readonly t: 'room';
+      readonly level: CompiledLevel;
+      readonly seed: number;
+      readonly run: RoomRun;
+      readonly oldestRules: number;
+    };
+
+export function answer(verifier: RunVerifier, question: Question): unknown {
+  switch (question.t) {
+    case 'loadLevel':
+      return verifier.loadLevel(question.key, question.level);
+    case 'verify':
+      return verifier.verify(question.update);
+    case 'faults':
+      return verifier.faults(question.seats);
+    case 'forget':
+      return verifier.forget(question.key);
+    case 'room':
+      return liveRoom(question.level, question.seed, question.run, question.oldestRules);
+  }
+}
