@@ -1,6 +1,5 @@
-import { existsSync, readdirSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
-import { basename, extname, join } from 'node:path';
+import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import open from 'open';
 import type { CompiledLevel } from '#levels';
@@ -9,16 +8,16 @@ import {
   ClassStore,
   type HttpOptions,
   JudgeProcess,
-  type LtiSettings,
+  ltiStartupText,
   makeClassServer,
-  toolAddresses,
 } from '#server';
 import { dataFolderOf, type StorageOptions, withStorage } from './class-storage.ts';
+import { customLevels } from './custom-levels.ts';
 import { classFiles } from './game-server.ts';
 import { examSource } from './items/exam-source.ts';
 import { builtInLevels, loadLevel } from './load-level.ts';
 import { readLtiFile } from './lti-file.ts';
-import { exitCodes, type Output, reportLevelErrors, reportUsage, type UsageError } from './output.ts';
+import { exitCodes, type Output, reportUsage, type UsageError } from './output.ts';
 
 /** Everybody in the room has to reach it. */
 const EVERYWHERE = '0.0.0.0';
@@ -42,34 +41,10 @@ function addressesOf(host: string, port: number): readonly string[] {
   return (hosts.length === 0 ? ['127.0.0.1'] : hosts).map((one) => `http://${one}:${port}/`);
 }
 
-/** The levels in a folder beside the data of the classes, each a folder of its own. */
-function levelsIn(folder: string, output: Output) {
-  const isLevel = (id: string) => existsSync(join(folder, id, 'level.yaml'));
-  return {
-    ids: () => (existsSync(folder) ? readdirSync(folder).filter(isLevel).sort() : []),
-    load(id: string): CompiledLevel | null {
-      if (id !== basename(id) || !isLevel(id)) return null;
-      const level = loadLevel(join(folder, id));
-      if (level.ok) return level.value;
-      // Whoever wrote it sits at this computer.
-      if (level.error.kind === 'level') reportLevelErrors(output, level.error.errors);
-      return null;
-    },
-  };
-}
-
 /** A level of the course. */
 function courseLevel(id: string): CompiledLevel | null {
   const level = builtInLevels().includes(id) ? loadLevel(id) : null;
   return level?.ok === true ? level.value : null;
-}
-
-/** What has to be entered in a learning platform. */
-function ltiText(settings: LtiSettings): string {
-  const { login, launch, keys } = toolAddresses(settings);
-  return `
-For learning platforms (LTI 1.3), ${settings.platforms.length} registered:
-  login ${login}  launch ${launch}  keys ${keys}`;
 }
 
 /** Why the port cannot be had; null when it is. */
@@ -129,7 +104,7 @@ export async function serveClass(options: ClassOptions, output: Output): Promise
   return withStorage(options, 'exclusive', output, async (database) => {
     const lti = readLtiFile(folder, output);
     if (!lti.ok) return database.close().then(() => lti.error);
-    const custom = levelsIn(join(folder, 'levels'), output);
+    const custom = customLevels(folder, output);
     const load = (id: string) => (custom.ids().includes(id) ? custom.load(id) : courseLevel(id));
     const server = await makeClassServer({
       store: await ClassStore.open(database),
@@ -138,7 +113,7 @@ export async function serveClass(options: ClassOptions, output: Output): Promise
       serveFile: classFiles(),
       levels: { ids: custom.ids, load },
       exams: examSource(folder, (id) => courseLevel(id) ?? custom.load(id), output),
-      lti: lti.value && { settings: lti.value, loadLevel: load, tell: output.error },
+      lti: lti.value && { settings: lti.value, loadLevel: load },
       trustProxy,
       logLevel,
     });
@@ -153,7 +128,7 @@ export async function serveClass(options: ClassOptions, output: Output): Promise
     const instructorPage = `${addresses[0]}#/trainer`;
     output.line(`For the class:   ${addresses.join('  or  ')}
 For the trainer: ${instructorPage}
-${signInText(server)}${lti.value === null ? '' : ltiText(lti.value)}
+${signInText(server)}${lti.value === null ? '' : ltiStartupText(lti.value)}
 Classes are stored in ${options.postgres === undefined ? folder : 'PostgreSQL'}. Press Ctrl+C to stop the server.`);
     if (options.open) await open(instructorPage).catch(() => {});
     return exitCodes.ok;

@@ -1,7 +1,7 @@
-import { join } from 'node:path';
 import type { Evidence, RoomReport, Task } from '#exam';
-import { findPlayedLevel, replayRun } from '#released';
-import { openSave, recordRun, type SaveFile, segmentsOf } from '#session';
+import { findPlayedLevel, openAnySave, replayRun } from '#released';
+import { type FirstSaveFile, recordRun, type SaveFile, segmentsOf } from '#session';
+import { customLevelFolders } from './custom-levels.ts';
 import { builtInLevels, loadLevel } from './load-level.ts';
 
 export interface CheckedLab {
@@ -25,14 +25,23 @@ export async function checkLab(
   const { id } = task;
   if (task.kind === 'item' || rooms[id] === undefined) return null;
   const invalid = (reason: string): CheckedLab => ({ id, report: null, notes: [`Room ${id}: ${reason}`] });
-  const opened = openSave(rooms[id], () => null);
+  const opened = await openAnySave(rooms[id], () => null);
   if (!opened.ok) return invalid(`its save cannot be opened: ${opened.error.code} ${opened.error.path}`);
-  const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as SaveFile;
+  const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as
+    | FirstSaveFile
+    | SaveFile;
   if (save.levelId !== id || save.seed !== task.seed) return invalid('the run belongs to a different task.');
   if (opened.value.takenBack() > 0) return invalid('an action was undone, which exams do not allow.');
+  // A version 1 save contains only a log, so opening it has already replayed it.
+  if (save.version === 1)
+    return {
+      id,
+      report: opened.value.report(),
+      notes: [`Room ${id}: played under rules ${save.simVersion}.`],
+    };
   const run = recordRun(save);
   if (!run.entries.every(({ actor }) => actor.startsWith('trainee')))
-    return invalid('someone other than the candidate acted in it.');
+    return invalid('somebody else has acted in it.');
   const level = isTrusted ? save.level : await playedLevel(save, folder);
   if (level === null) return invalid('its level does not match any known release.');
   const replayed = await replayRun(level, task.seed, run);
@@ -40,12 +49,14 @@ export async function checkLab(
   const rules = segmentsOf(run)
     .map(({ simVersion }) => simVersion)
     .join(', then ');
-  const notes = replayed.value.base === null ? [] : [`Room ${id}: replayed under rules ${rules}.`];
+  const notes = replayed.value.base === null ? [] : [`Room ${id}: played under rules ${rules}.`];
   return { id, report: replayed.value.report(), notes };
 }
 
 function playedLevel(save: SaveFile, folder: string | undefined) {
   const isBuiltIn = folder === undefined || builtInLevels().includes(save.levelId);
-  const current = loadLevel(isBuiltIn ? save.levelId : join(folder, 'levels', save.levelId));
+  const current = loadLevel(
+    isBuiltIn ? save.levelId : (customLevelFolders(folder).get(save.levelId) ?? save.levelId),
+  );
   return findPlayedLevel(current.ok ? current.value : null, save);
 }

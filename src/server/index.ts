@@ -5,7 +5,13 @@ export type { ExamSource } from './exam/full-paper.ts';
 export type { HttpOptions } from './http-app.ts';
 export { InstructorAccount } from './instructor-account.ts';
 export { JudgeProcess } from './judge/judge-process.ts';
-export { type LtiSettings, ltiSettingsSchema, readLtiSettings, toolAddresses } from './lti/platforms.ts';
+export {
+  type LtiSettings,
+  ltiSettingsSchema,
+  ltiStartupText,
+  readLtiSettings,
+  toolAddresses,
+} from './lti/platforms.ts';
 export { ClassStore } from './store/class-store.ts';
 export { openDataFolder } from './store/data-folder.ts';
 export { openPostgres } from './store/postgres.ts';

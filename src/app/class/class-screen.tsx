@@ -10,7 +10,7 @@ import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { ClassStrip } from './class-strip.tsx';
 import { JoinForm } from './join-form.tsx';
-import { Arrival, NoLaunch } from './launch.tsx';
+import { launchPage } from './launch.tsx';
 import { forget, openSeat, type SeatEntry } from './open-seat.ts';
 import './class.css';
 
@@ -34,14 +34,7 @@ interface ClassScreenProps {
 
 /** A class as its trainees see it. Learning platforms end a launch here, at a seat with its token or at the reason why not. */
 export function ClassScreen({ pin, path }: ClassScreenProps) {
-  const launched = new URLSearchParams(location.hash.split('?')[1]);
-  const [token, problem] = [launched.get('seat'), launched.get('problem')];
-  if (problem !== null) return <NoLaunch problem={problem} />;
-  return pin !== null && token !== null ? (
-    <Arrival pin={pin} token={token} />
-  ) : (
-    <Place pin={pin} path={path} />
-  );
+  return launchPage(pin) ?? <Place pin={pin} path={path} />;
 }
 
 /** A trainee's way into a class, and his place in it. */

@@ -1,7 +1,7 @@
 import { levelIndex } from 'virtual:levels';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Order, type OrderBody, withdrawnIn } from '#classroom';
+import { levelKeyOf, type Order, type OrderBody, withdrawnIn } from '#classroom';
 import { t as anyText } from '#i18n';
 import { navigate } from '../../routes/use-route.ts';
 import { useServices } from '../../services.ts';
@@ -32,7 +32,7 @@ function usePlanActions(now: ClassNow, onGive: GiveOrders) {
   const load = ({ orders }: Lesson) => give(orders, t('plan.loaded', { count: orders.length }));
   const take = async (file: File) => {
     setOutcome({});
-    const level = await classLevel(ask, now.class.settings.levelHash);
+    const level = await classLevel(ask, levelKeyOf(now.class.settings));
     if (level === null) return setOutcome({ problem: anyText('lesson:noLevel') });
     const { readLesson } = await import('./read-lesson.ts');
     const lesson = await readLesson(file, level);
