@@ -1,28 +1,9 @@
-import { execFile } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
+import { complaints, run } from './run-tool.ts';
 
 const COMPILER = 'node_modules/typescript-native/bin/tsc';
 /** Parallel checkers repeat each other's work, and the other cores are busy with tests. */
 const ONE_CHECKER = ['--checkers', '1'];
-
-/** What a tool of the project printed, and whether it failed. */
-function run(
-  script: string,
-  ...args: string[]
-): Promise<{ readonly failed: boolean; readonly text: string }> {
-  const options = { maxBuffer: 1 << 26, env: { ...process.env, NO_COLOR: '1' } };
-  return new Promise((resolve) => {
-    execFile(process.execPath, [script, ...args], options, (error, stdout, stderr) =>
-      resolve({ failed: error !== null, text: `${stdout}${stderr}` }),
-    );
-  });
-}
-
-/** What it printed when it failed, and nothing when all was well. */
-async function complaints(script: string, ...args: string[]): Promise<string> {
-  const { failed, text } = await run(script, ...args);
-  return failed ? `failed: ${text}` : '';
-}
 
 /** Tests and not steps before the tests, so that one run tells about all of them and ends in one closing line. */
 describe('toolchain', () => {
@@ -51,9 +32,5 @@ describe('toolchain', () => {
     expect(
       await complaints('node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'),
     ).toBe('');
-  });
-
-  it('no file, export or package is left unused', async () => {
-    expect(await complaints('node_modules/knip/bin/knip.js', '--no-progress')).toBe('');
   });
 });

@@ -13,7 +13,7 @@ test('every kind of fault can strike', () => {
 });
 
 test('a cluster that is whole again has every group online, or the reason why not', {
-  timeout: 1_200_000,
+  timeout: Math.max(SEEDS, DEFAULT_SEEDS) * 1_200,
 }, () => {
   const { runs, whole, reasons } = runLiveness(SEEDS, 1);
   expect(runs).toBe(SEEDS);

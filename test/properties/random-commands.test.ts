@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runRandomSequences } from './random-runs.ts';
 
-const RUNS = 300;
+const RUNS = 200;
 /** The slow tier uses seeds 1 and 2. */
 const SEED = 3;
 

@@ -7,7 +7,8 @@ const LONGEST = [
   'test/properties/harmless-extras.slow.test.ts',
   'test/e2e/package-from-git.test.ts',
   'test/arch/toolchain.test.ts',
-  'test/arch/boundaries.test.ts',
+  // A worker imports everything again when it switches projects, so these stay together.
+  'test/arch/',
   'test/properties/liveness.slow.test.ts',
   'test/properties/random-commands-1.slow.test.ts',
   'test/properties/random-commands-2.slow.test.ts',
@@ -28,6 +29,7 @@ const LONGEST = [
   'test/e2e/screens-shell.test.ts',
   'test/unit/exam/items.slow.test.ts',
   'test/unit/authoring/edit-yaml.slow.test.ts',
+  'test/released/released.test.ts',
   'test/scenarios/scenarios.test.ts',
   'test/properties/random-commands.test.ts',
   'test/levels/solutions.test.ts',
@@ -40,7 +42,7 @@ export class LongestFirst extends BaseSequencer {
     if (gone.length > 0) throw new Error(`test/support/longest-first.ts names ${gone.join(', ')}`);
     const sorted = await super.sort(files);
     const rank = ({ moduleId }: TestSpecification) => {
-      const place = LONGEST.findIndex((file) => moduleId.endsWith(file));
+      const place = LONGEST.findIndex((file) => moduleId.includes(file));
       return place === -1 ? LONGEST.length : place;
     };
     return sorted.toSorted((a, b) => rank(a) - rank(b));

@@ -1,0 +1,20 @@
+import { execFile } from 'node:child_process';
+
+/** What a tool of the project printed, and whether it failed. */
+export function run(
+  script: string,
+  ...args: string[]
+): Promise<{ readonly failed: boolean; readonly text: string }> {
+  const options = { maxBuffer: 1 << 26, env: { ...process.env, NO_COLOR: '1' } };
+  return new Promise((resolve) => {
+    execFile(process.execPath, [script, ...args], options, (error, stdout, stderr) =>
+      resolve({ failed: error !== null, text: `${stdout}${stderr}` }),
+    );
+  });
+}
+
+/** What it printed when it failed, and nothing when all was well. */
+export async function complaints(script: string, ...args: string[]): Promise<string> {
+  const { failed, text } = await run(script, ...args);
+  return failed ? `failed: ${text}` : '';
+}
