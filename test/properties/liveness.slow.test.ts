@@ -20,5 +20,6 @@ test('a cluster that is whole again has every group online, or the reason why no
   if (SEEDS < DEFAULT_SEEDS) return;
   expect(whole).toBeGreaterThan(runs / 2);
   const met = ['G-12', 'P-22', 'P-7', 'R-39', 'R-48', 'dependency'];
-  expect(Object.keys(reasons).sort()).toEqual(met);
+  // A larger sample can also reach rarer reasons.
+  expect(Object.keys(reasons).sort()).toEqual(SEEDS > DEFAULT_SEEDS ? expect.arrayContaining(met) : met);
 });
