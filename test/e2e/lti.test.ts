@@ -91,7 +91,10 @@ it('a launch works in a frame that has neither cookies nor session storage', asy
   await page.addInitScript(`if (location.pathname.startsWith('/lti/'))
     Object.defineProperty(window, 'sessionStorage', { get() { throw new DOMException('', 'SecurityError'); } });`);
   await page.goto(`${platform.url.replace('127.0.0.1', HOST)}/course`);
-  await page.frameLocator('iframe').getByRole('button', { name: 'Menu' }).waitFor();
+  await page
+    .frameLocator('iframe')
+    .getByText(/^You are /)
+    .waitFor();
   expect(await page.context().cookies()).toEqual([]);
   expect(await page.frames()[1]?.evaluate('window.name')).toBe('');
   await page.context().close();

@@ -1,11 +1,13 @@
 import { loadLevel } from 'virtual:levels';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Command } from '#domain';
+import { mark } from '#exam';
 import { ms } from '#kernel';
 import type { ScormVersion } from '#lms';
 import { openAnySave } from '#released';
 import { fullLog, runScript, type Session } from '#session';
-import type { ExamRecord } from '../../src/app/exam/exam-record.ts';
+import { type ExamRecord, parseRecord } from '../../src/app/exam/exam-record.ts';
+import { bankOfExam } from '../../src/app/exam/question-bank.ts';
 import { lmsNews } from '../../src/app/lms/lms-news.ts';
 import type { Keeper } from '../../src/app/store/keeper.ts';
 import type { RunRecord } from '../../src/app/store/runs.ts';
@@ -33,6 +35,10 @@ interface Fixture {
   readonly browser?: Readonly<Record<string, unknown>>;
 }
 
+vi.mock('virtual:items', async () => ({
+  stock: (await import('../../src/cli/items/read-stock.ts')).readStock(),
+}));
+
 afterEach(() => {
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
@@ -49,6 +55,13 @@ function load(name: string) {
     return open(computer);
   };
   return { ...fixture, activity, open, openOnOriginalComputer };
+}
+
+function play(session: Session, steps: FixtureRun['remaining']): void {
+  for (const { at, command } of steps) {
+    session.advanceTo(ms(at));
+    session.submit(command);
+  }
 }
 
 async function resume(store: Keeper, key: string): Promise<Session> {
@@ -84,10 +97,7 @@ it.each(['level-running', 'course', 'exam-running'])(
       if (outcome !== 'running') continue;
       const store = await openOnOriginalComputer();
       const session = await resume(store, key);
-      for (const { at, command } of remaining) {
-        session.advanceTo(ms(at));
-        session.submit(command);
-      }
+      play(session, remaining);
       await store.update(key, (run) => ({
         ...(run as RunRecord),
         save: { ...session.save(), takenBack: 2 },
@@ -99,6 +109,21 @@ it.each(['level-running', 'course', 'exam-running'])(
     }
   },
 );
+
+it('an unfinished exam is graded with its original answer keys', async () => {
+  const { open, content, runs, exam } = load('exam-running');
+  const store = await open();
+  const running = parseRecord(await store.read(`exam:${content.exam}`)).running ?? expect.fail('No exam');
+  const [key, { remaining }] = Object.entries(runs)[0] ?? expect.fail('No lab');
+  const lab = await resume(store, key);
+  play(lab, remaining);
+  runScript(lab, [], lab.level.setup.deadlineMs + 1);
+  const bank = await bankOfExam(running);
+  const rules = bank.exams.find(({ id }) => id === content.exam) ?? expect.fail('No rules');
+  expect(mark(rules, running.sitting, bank, new Map([[lab.level.id, lab.report()]])).points).toBe(
+    exam?.points,
+  );
+});
 
 it.each(['level-running', 'exam-passed'])('the browser store of %s opens whole', async (name) => {
   const { openOnOriginalComputer, browser = {}, stored, activity, result } = load(name);

@@ -23,7 +23,7 @@ export function launchPage(pin: string | null): ReactNode {
 }
 
 /** The way in from a learning platform: the token goes into the browser's store and out of the address, which people copy. */
-export function Arrival({ pin, token }: { readonly pin: string; readonly token: string }) {
+function Arrival({ pin, token }: { readonly pin: string; readonly token: string }) {
   const services = useServices();
   useEffect(() => {
     void takeLaunched(services, pin, token).then(() => navigate({ screen: 'class', pin }, 'replace'));
@@ -32,7 +32,7 @@ export function Arrival({ pin, token }: { readonly pin: string; readonly token: 
 }
 
 /** Says why a learning platform's launch leads nowhere, and who can do something about it. */
-export function NoLaunch({ problem }: { readonly problem: string }) {
+function NoLaunch({ problem }: { readonly problem: string }) {
   const { t } = useTranslation('lms');
   const known = problems.find((one) => one === problem) ?? 'malformed';
   return (

@@ -171,6 +171,10 @@ export class LtiPlatform {
     } else if (pathname === '/keys') {
       const jwk = await exportJWK((await signingKeys.own).publicKey);
       reply(200, { keys: [{ ...jwk, kid: 'own', alg: 'RS256', use: 'sig' }] });
+    } else if (pathname === this.tokenPath && this.blocksKeyset && this.pem === null) {
+      // Moodle answers with a complete error page.
+      const page = `<nav>${'Home '.repeat(200)}</nav><p class="errormessage">The keyset URL is blocked</p>`;
+      response.writeHead(404, { 'content-type': 'text/html' }).end(page);
     } else if (pathname === this.tokenPath) {
       await this.checkAssertion(new URLSearchParams(await bodyOf(request)));
       reply(200, { access_token: `token-${randomUUID()}`, token_type: 'Bearer', expires_in: 3600 });
@@ -200,7 +204,6 @@ export class LtiPlatform {
   /** The tool proves who it is with a key from its own address. */
   private async checkAssertion(form: URLSearchParams): Promise<void> {
     const { pem } = this;
-    if (pem === null && this.blocksKeyset) throw new Error('The keyset URL is blocked');
     const keys =
       pem !== null
         ? () => importSPKI(pem, 'RS256')
