@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import type { ClassRecord } from '#classroom';
-import type { HeldOverview, HeldResult, RoomRun } from '#exam';
-import { createSession, runScript } from '#session';
+import type { HeldOverview, HeldResult } from '#exam';
 import { readStock } from '../../src/cli/items/read-stock.ts';
 import { runCli } from '../../src/cli/run.ts';
 import { levelCalled } from '../levels/support.ts';
 import { launch, newPage, pageProblems } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
+import { solvedLab } from '../support/class/solution.ts';
 import { Trainer } from '../support/class/trainer.ts';
 import { lookAt } from '../support/screens/looker.ts';
 import { freePort } from '../support/serve-built-app.ts';
@@ -57,20 +57,6 @@ async function answerOne(page: Page): Promise<void> {
   await options.first().press('Space');
 }
 
-/** The room of a task, with the solution of its level played by a trainee's hands. */
-function solved(levelId: string, seed: number): RoomRun {
-  const level = levelCalled(levelId);
-  const scripted = createSession({ level, seed });
-  runScript(scripted, level.reference, level.setup.deadlineMs);
-  const session = createSession({ level, seed });
-  for (const { at, command } of scripted.log()) {
-    session.advanceTo(at);
-    session.submit(command);
-  }
-  session.advanceTo(scripted.frame().world.now);
-  return { entries: session.log(), now: session.frame().world.now, hash: session.hash() };
-}
-
 /** Answers all questions but one; the first of the eight also solves a room. */
 async function takeExam(pin: string, index: number): Promise<Candidate> {
   const candidate = new Candidate(server.url, `Candidate ${index}`);
@@ -84,7 +70,7 @@ async function takeExam(pin: string, index: number): Promise<Candidate> {
   const room = paper?.sitting.tasks.find(({ kind }) => kind === 'room');
   if (index === 0 && room?.kind === 'room') {
     await candidate.act(2000, { act: 'goTo', task: 25 }, { act: 'beginRoom' });
-    await candidate.send(0, { [room.id]: solved(room.id, room.seed) });
+    await candidate.send(0, { [room.id]: solvedLab(levelCalled(room.id), room.seed) });
   }
   await candidate.act(3000, { act: 'finish' });
   return candidate;

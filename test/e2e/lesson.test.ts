@@ -8,7 +8,7 @@ import { dataFolder } from '../unit/cli/data-folder.ts';
 
 it('shows the errors in a lesson, and loads one with warnings only after confirmation', async () => {
   const server = new ServerProcess(await freePort(), ['--data', dataFolder({}).folder]);
-  onTestFinished(() => server.kill());
+  onTestFinished(async () => void (await server.kill()));
   await server.start();
   const page = await newPage(await workerBrowser());
   onTestFinished(() => page.close());

@@ -1,12 +1,13 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { currentRules, type Rules } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
-import { openSave, runScript, type SaveFile, type Session } from '#session';
-import { compileSteps, LevelErrors, scriptSchema } from '../../src/levels/index.ts';
+import { FIRST_RECORDED_RULES, openSave, type SaveFile, type Session } from '#session';
+import { loadArchivedEngine } from '../../src/released/archives.ts';
 import { levelCalled } from '../levels/support.ts';
 import { readFixture } from './fixtures.ts';
+import { playRest, savedLevels } from './saved-runs.ts';
 
 const releases = readdirSync(import.meta.dirname).filter((name) => /^\d+$/.test(name));
 
@@ -18,51 +19,47 @@ const nextRules: Rules = {
 
 const read = (release: string, name: string): string => readFixture(`${release}/${name}.json`).toString();
 
-const levelsOf = (release: string): readonly string[] =>
-  readdirSync(`${import.meta.dirname}/${release}`)
-    .filter((name) => name.includes('.middle.json'))
-    .map((name) => name.replace(/\.middle\..*/, ''));
-
 async function opened(json: unknown, rules?: Rules): Promise<Session> {
   const session = await openAnySave(json, (id): CompiledLevel => levelCalled(id), rules);
   if (!session.ok) throw new Error(JSON.stringify(session.error));
   return session.value;
 }
 
-/** What the solution goes on with; nothing where it only waits. */
-function restOf(release: string, id: string) {
-  if (!existsSync(`${import.meta.dirname}/${release}/${id}.rest.json`)) return [];
-  const { steps } = scriptSchema.parse(JSON.parse(read(release, `${id}.rest`)));
-  const errors = new LevelErrors(() => ({ file: 'rest', line: 1, column: 1 }));
-  const script = compileSteps(steps, [], errors);
-  expect(errors.list).toEqual([]);
-  return script;
-}
-
-const playRest = (session: Session, release: string, id: string): unknown =>
-  runScript(session, restOf(release, id), session.level.setup.deadlineMs + 1);
-
 describe.each(releases)('what was saved under rules %s', (release) => {
-  it.each(levelsOf(release))('%s goes on and is won', async (id) => {
+  it.each(savedLevels(release))('%s goes on and is won', async (id) => {
     const session = await opened(read(release, `${id}.middle`));
     playRest(session, release, id);
     expect(session.report()).toMatchObject({ outcome: 'won' });
   });
 
-  it.each(levelsOf(release))('%s goes on and is won when a rule has changed', async (id) => {
+  it.each(savedLevels(release))('%s goes on and is won when a rule has changed', async (id) => {
     const session = await opened(read(release, `${id}.middle`), nextRules);
     expect(session.base).toMatchObject({ rules: Number(release), world: { simVersion: nextRules.version } });
     playRest(session, release, id);
     expect(session.report()).toMatchObject({ outcome: 'won' });
   });
 
-  it.each(levelsOf(release))('%s shows its debrief', async (id) => {
+  it.each(savedLevels(release))('%s shows its debrief', async (id) => {
     const today = await opened(read(release, `${id}.end`));
     const later = await opened(read(release, `${id}.end`), nextRules);
     expect(later.report()).toMatchObject({ outcome: 'won' });
     expect(later.report()).toEqual(today.report());
     expect(later.frame().world.events).toEqual(today.frame().world.events);
   });
+});
+
+it.each(savedLevels('10'))('the archived engine reproduces the released result of %s', async (id) => {
+  const save = JSON.parse(read('10', `${id}.end`)) as SaveFile;
+  const replayed = (await loadArchivedEngine(save.simVersion))?.openSave(save, () => null);
+  expect(replayed?.ok && replayed.value.report()).toEqual(save.report);
+});
+
+it('every earlier rules version that a server may have stored has an archived engine', async () => {
+  const versions = [...releases.map(Number), currentRules.version - 1].filter(
+    (one) => one >= FIRST_RECORDED_RULES,
+  );
+  for (const version of versions)
+    expect(await loadArchivedEngine(version), `rules ${version}`).not.toBeNull();
 });
 
 describe('a run of today', () => {

@@ -14,6 +14,23 @@ export class Candidate {
     this.line = new Trainer(url);
   }
 
+  /** Joins a sitting and starts the exam. */
+  static async start(url: string, pin: string, name: string): Promise<Candidate> {
+    const candidate = new Candidate(url, name);
+    await candidate.join(pin);
+    await candidate.begin();
+    return candidate;
+  }
+
+  /** Opens each lab and submits the run that `runOf` returns for it. */
+  async submitLabs(runOf: (levelId: string, seed: number) => RoomRun): Promise<void> {
+    for (const [index, task] of (this.seat?.paper?.sitting.tasks ?? []).entries()) {
+      if (task.kind !== 'room') continue;
+      await this.act(0, { act: 'goTo', task: index }, { act: 'beginRoom' });
+      await this.send(0, { [task.id]: runOf(task.id, task.seed) });
+    }
+  }
+
   async join(pin: string, password = ''): Promise<void> {
     const { token } = await this.line.ask<{ token: string }>('POST', 'join', {
       pin,

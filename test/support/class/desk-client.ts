@@ -10,8 +10,14 @@ import {
 } from '#classroom';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { createSession, runScript } from '#session';
+import { createSession, fullLog, type RecordedRun, runScript, type Session } from '#session';
+import { play, type Solution } from './solution.ts';
 import type { Trainer } from './trainer.ts';
+
+export interface StoredSeat extends RecordedRun {
+  readonly seat: Seat;
+  readonly level: CompiledLevel;
+}
 
 /** What has gone by on the line of a desk. */
 export interface Traffic {
@@ -33,9 +39,8 @@ export class DeskClient {
   private acknowledged = { attempt: 1, seq: 0 };
   private cutAt: number | null = null;
 
-  private constructor(url: string, token: string, seat: Seat, level: CompiledLevel, memory: DeskMemory) {
+  private constructor(url: string, token: string, seat: Seat, session: Session, memory: DeskMemory) {
     this.seat = seat;
-    const session = createSession({ level, seed: seat.seed });
     this.desk = new Desk(
       session,
       memory,
@@ -57,15 +62,18 @@ export class DeskClient {
     return DeskClient.open(url, token);
   }
 
-  /** Opens the seat of a token. */
+  /** Opens a seat. The run starts from the beginning unless `resume` provides a session. */
   static async open(
     url: string,
     token: string,
     memory: DeskMemory = { orders: [], have: 0, restarts: 0 },
+    resume?: (stored: StoredSeat) => Promise<Session>,
   ): Promise<DeskClient> {
     const response = await fetch(`${url}/class/seat`, { headers: { authorization: `Bearer ${token}` } });
-    const { seat, level } = (await response.json()) as { seat: Seat; level: CompiledLevel };
-    return new DeskClient(url, token, seat, level, memory);
+    const stored = (await response.json()) as StoredSeat;
+    const session =
+      (await resume?.(stored)) ?? createSession({ level: stored.level, seed: stored.seat.seed });
+    return new DeskClient(url, token, stored.seat, session, memory);
   }
 
   /** Lets simulated time pass, and does something harmless at its end. */
@@ -90,9 +98,14 @@ export class DeskClient {
     this.line.tell();
   }
 
+  play(solution: Solution): void {
+    play(this.desk.session, solution, this.desk.timed);
+    this.line.tell();
+  }
+
   /** Whether the server has acknowledged all. */
   isAllKept(): boolean {
-    return this.acknowledged.seq === this.desk.session.log().length;
+    return this.acknowledged.seq === fullLog(this.desk.session).length;
   }
 
   close(): void {

@@ -1,4 +1,5 @@
 import type { ClassRecord, DeskOverview, NewClass, Order, OrderBody } from '#classroom';
+import type { HeldOverview, NewHeldExam } from '#exam';
 import { levelCalled } from '../../levels/support.ts';
 
 interface Problem {
@@ -35,8 +36,9 @@ export class Trainer {
   }
 
   /** Asks from now on as whoever this token belongs to. */
-  takeToken(token: string): void {
+  takeToken(token: string): this {
     this.token = token;
+    return this;
   }
 
   async logOn(password: string): Promise<void> {
@@ -47,6 +49,20 @@ export class Trainer {
     const level = levelCalled('06-somebody-elses-cluster');
     const usual = { title: 'Trial', levelId: level.id, level, seeds: 'own', clock: 'own' };
     return this.ask('POST', 'trainer/classes', { ...usual, ...wanted });
+  }
+
+  makeSitting(wanted: Partial<NewHeldExam> = {}): Promise<ClassRecord> {
+    const usual = { title: 'Exam', examId: 'clusters-in-brief', password: '', draw: 'same', keptDays: 365 };
+    return this.ask('POST', 'trainer/exams', {
+      ...usual,
+      from: Date.now() - 60_000,
+      until: Date.now() + 3_600_000,
+      ...wanted,
+    });
+  }
+
+  sitting(classId: string): Promise<HeldOverview> {
+    return this.ask('GET', `trainer/exams/${classId}`);
   }
 
   order(classId: string, body: OrderBody): Promise<{ readonly n: number }> {

@@ -1,3 +1,4 @@
+import { canonical } from '#kernel';
 import { DeskClient } from './desk-client.ts';
 import type { ServerProcess } from './server-process.ts';
 import { Trainer } from './trainer.ts';
@@ -9,6 +10,8 @@ export interface TrialPlan {
   readonly orders: number;
   /** Wall-clock ms between two orders. */
   readonly everyMs: number;
+  /** Replaces killing and restarting the class server. */
+  readonly disrupt?: () => Promise<void>;
 }
 
 /** What became of it. */
@@ -50,16 +53,14 @@ export async function runTrial(server: ServerProcess, plan: TrialPlan): Promise<
       }
     }),
   );
+  const { disrupt = () => server.kill().then(() => server.start()) } = plan;
   const killEvery = plan.kills === 0 ? Number.POSITIVE_INFINITY : plan.orders / plan.kills;
   for (let order = 1; order <= plan.orders; order++) {
     const given = trainer.order(id, {
       ...{ id: `trial-${order}`, to: 'all', at: null },
       do: { type: 'healFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } },
     });
-    if (Math.floor(order / killEvery) > Math.floor((order - 1) / killEvery)) {
-      await server.kill();
-      await server.start();
-    }
+    if (Math.floor(order / killEvery) > Math.floor((order - 1) / killEvery)) await disrupt();
     await given;
     await pause(plan.everyMs);
   }
@@ -68,13 +69,23 @@ export async function runTrial(server: ServerProcess, plan: TrialPlan): Promise<
   await until(() => clients.every((client) => client.desk.memory().have === plan.orders), 'all orders');
   await until(() => clients.every((client) => client.isAllKept()), 'all logs');
   const desks = await trainer.desks(id);
+  let missing = 0;
+  for (const { seat, desk } of clients) {
+    const { entries } = await trainer.ask<{ entries: readonly unknown[] }>(
+      'GET',
+      `trainer/seats/${seat.id}/log`,
+    );
+    missing += desk.session
+      .log()
+      .filter((entry, index) => canonical(entry) !== canonical(entries[index])).length;
+  }
   for (const client of clients) client.close();
   const inLog = (client: DeskClient) =>
     client.desk.session.log().filter(({ actor }) => actor === 'instructor').length;
   return {
     ordersWanted: plan.orders * plan.desks,
     ordersInLogs: clients.reduce((sum, client) => sum + inLog(client), 0),
-    entriesLost: clients.reduce((sum, { traffic }) => sum + traffic.lost, 0),
+    entriesLost: clients.reduce((sum, { traffic }) => sum + traffic.lost, missing),
     confirmed: desks.filter(({ row, doubt }) => row !== null && doubt === null).length,
     delays: clients.flatMap(({ traffic }) => traffic.delays),
     outages: clients.flatMap(({ traffic }) => traffic.outages),

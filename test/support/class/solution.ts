@@ -1,0 +1,45 @@
+import type { LogEntry } from '#classroom';
+import type { RoomRun } from '#exam';
+import { ms } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import { createSession, runScript, type Session, type Timed } from '#session';
+
+export interface Solution {
+  readonly entries: readonly LogEntry[];
+  readonly endMs: number;
+}
+
+/** The commands of a level's reference solution for a seed, with their timestamps. */
+export function solutionOf(level: CompiledLevel, seed: number): Solution {
+  const session = createSession({ level, seed });
+  runScript(session, session.level.reference, level.setup.deadlineMs + 1);
+  return { entries: session.log(), endMs: session.frame().world.now };
+}
+
+export function splitSolution({ entries, endMs }: Solution): readonly [Solution, Solution] {
+  const half = Math.ceil(entries.length / 2);
+  return [
+    { entries: entries.slice(0, half), endMs: entries[half - 1]?.at ?? 1000 },
+    { entries: entries.slice(half), endMs },
+  ];
+}
+
+/** Issues the commands as a trainee. In a class, `clock` also delivers the instructor's orders. */
+export function play(session: Session, { entries, endMs }: Solution, clock: Timed = session): Session {
+  for (const { at, command } of entries) {
+    clock.advanceTo(at);
+    session.submit(command);
+  }
+  clock.advanceTo(ms(endMs));
+  return session;
+}
+
+/** An exam lab as a browser submits it. */
+export const labRunOf = (session: Session): RoomRun => ({
+  entries: session.log(),
+  now: session.frame().world.now,
+  hash: session.hash(),
+});
+
+export const solvedLab = (level: CompiledLevel, seed: number): RoomRun =>
+  labRunOf(play(createSession({ level, seed }), solutionOf(level, seed)));
