@@ -1,0 +1,185 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { levelIndex, loadLevel } from 'virtual:levels';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { openAnySave } from '#released';
+import { createSession, type Session } from '#session';
+import { importFile } from '../../src/app/game/import-file.ts';
+import { openServices } from '../../src/app/services.ts';
+import { type Keeper, memoryKeeper } from '../../src/app/store/keeper.ts';
+import { parseProgress, withRun } from '../../src/app/store/progress.ts';
+import { readRun, writeRun } from '../../src/app/store/runs.ts';
+import { levelCalled } from '../levels/support.ts';
+import { Candidate } from '../support/class/candidate.ts';
+import { DeskClient } from '../support/class/desk-client.ts';
+import { LtiPlatform } from '../support/class/lti-platform.ts';
+import { ServerProcess } from '../support/class/server-process.ts';
+import { labRunOf, play, solutionOf, splitSolution } from '../support/class/solution.ts';
+import { questionBank, startTestServer, type TestServer } from '../support/class/test-server.ts';
+import { Trainer } from '../support/class/trainer.ts';
+import { Computer } from '../support/lms/computer.ts';
+import { MoodleActivity } from '../support/lms/moodle-activity.ts';
+import { freePort } from '../support/serve-built-app.ts';
+
+const SEED = 7;
+const POLL = { timeout: 60_000 };
+const levelIds = levelIndex.map(({ id }) => id);
+const folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
+let server: ServerProcess;
+let platform: LtiPlatform;
+let trainer: Trainer;
+
+beforeAll(async () => {
+  server = new ServerProcess(await freePort(), ['--data', folder]);
+  platform = new LtiPlatform(await freePort(), `${server.url}/`);
+  writeFileSync(join(folder, 'lti.json'), JSON.stringify(platform.settings()));
+  await Promise.all([server.start(), platform.open()]);
+  trainer = new Trainer(server.url);
+  await trainer.logOn(server.password);
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+afterAll(async () => {
+  await Promise.all([server.kill(), platform.close()]);
+  rmSync(folder, { recursive: true, force: true });
+});
+
+function store(keeper: Keeper, session: Session): Promise<unknown> {
+  const { outcome } = session.frame().world.goal;
+  const save = structuredClone(session.save());
+  return writeRun(keeper, {
+    version: 1,
+    levelId: session.level.id,
+    save,
+    outcome,
+    hints: {},
+    joined: [],
+    updatedAt: 1,
+  });
+}
+
+async function resume(keeper: Keeper, id: string): Promise<Session> {
+  const level = await loadLevel(id);
+  const opened = await openAnySave((await readRun(keeper, id))?.save, () => level);
+  return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
+}
+
+/** Plays the solution at a desk, and returns the medal once the server has the same result. */
+async function solveAt(client: DeskClient) {
+  const { session } = client.desk;
+  client.play(solutionOf(session.level, session.seed));
+  const { medal, lostUserMs } = session.report();
+  await expect
+    .poll(async () => (await trainer.desks(client.seat.classId))[0]?.attempts, POLL)
+    .toMatchObject([{ doubt: null, score: { medal }, row: { outcome: 'won', lostUserMs } }]);
+  client.close();
+  return medal;
+}
+
+describe.each(levelIds)('%s', (id) => {
+  let halfway: Session;
+  let finished: Session;
+  let finish: (session: Session) => Session;
+  beforeAll(async () => {
+    const level = await loadLevel(id);
+    const [first, rest] = splitSolution(solutionOf(level, SEED));
+    finish = (session) => play(session, rest);
+    halfway = play(createSession({ level, seed: SEED }), first);
+    finished = finish(halfway.fork(halfway.frame().world.now));
+  });
+
+  it('solo', () => {
+    expect(finished.report().medal).toBe('gold');
+  });
+
+  it('save and resume', async () => {
+    const keeper = memoryKeeper();
+    await store(keeper, halfway);
+    expect(finish(await resume(keeper, id)).hash()).toBe(finished.hash());
+  });
+
+  it('export and import', async () => {
+    const keeper = memoryKeeper();
+    vi.stubGlobal('window', { clusterRoomKeeper: keeper });
+    const imported = await importFile(JSON.stringify(finished.save()), await openServices());
+    expect(imported).toEqual({ kind: 'run', levelId: id, hasEnded: true });
+    expect((await resume(keeper, id)).report()).toEqual(finished.report());
+  });
+
+  it('class', async () => {
+    const uploaded = await trainer.makeClass({ levelId: id, level: { ...(await loadLevel(id)) } });
+    const { pin, settings } = await trainer.makeClass({ levelId: id, level: undefined });
+    expect(settings.levelHash).toBe(uploaded.settings.levelHash);
+    expect(await solveAt(await DeskClient.sitDown(trainer, server.url, pin, 'Anna'))).toBe('gold');
+  });
+
+  it('LTI', async () => {
+    const claims = {
+      'https://purl.imsglobal.org/spec/lti/claim/custom': { level: id },
+      'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': {
+        lineitem: `${platform.url}/items/${id}?type=3`,
+      },
+    };
+    const [, token = ''] = (await platform.launch({ claims })).headers.get('location')?.split('?seat=') ?? [];
+    expect(await solveAt(await DeskClient.open(server.url, token))).toBe('gold');
+  });
+
+  it.each(['1.2', '2004'] as const)('SCORM %s', async (version) => {
+    const activity = new MoodleActivity(version);
+    const content = { levels: [id], exam: null };
+    const [first, second] = [new Computer(), new Computer()];
+    await store(await first.open(activity, content), halfway);
+    await first.dispatch('pagehide');
+    const keeper = await second.open(activity, content);
+    const session = finish(await resume(keeper, id));
+    expect(session.hash()).toBe(finished.hash());
+    await store(keeper, session);
+    await keeper.update('progress', (stored) => withRun(parseProgress(stored), id, session.report()));
+    await second.dispatch('pagehide');
+    expect(activity.result).toEqual({ score: '100', status: 'passed' });
+  });
+});
+
+// Grades are sent in the background, so they are checked together.
+it('LTI returns a grade for every level', async () => {
+  const grades = () => Object.fromEntries(platform.scores.map(({ link, scoreGiven }) => [link, scoreGiven]));
+  await expect.poll(grades, POLL).toEqual(Object.fromEntries(levelIds.map((id) => [id, 100])));
+});
+
+describe('exam lab', () => {
+  const bank = questionBank();
+  let examServer: TestServer;
+  /** A bank whose only exam consists of one lab, and has that level's id. */
+  const stockOf = (id: string) => {
+    const rooms = bank.rooms.filter(({ level }) => level === id);
+    const tasks = [{ objective: rooms[0]?.objectives[0] ?? '', items: 0, rooms: 1 }];
+    return {
+      ...bank,
+      items: [],
+      rooms,
+      exams: bank.exams.slice(0, 1).map((exam) => ({ ...exam, id, tasks })),
+    };
+  };
+  beforeAll(async () => {
+    examServer = await startTestServer({
+      exams: { exams: () => [], stockOf, level: levelCalled, prove: async () => null },
+    });
+  });
+  afterAll(() => examServer.close());
+
+  it.each(bank.rooms.map(({ level }) => level))('%s', async (id) => {
+    const { pin } = await examServer.trainer.makeSitting({ examId: id });
+    const candidate = await Candidate.start(examServer.url, pin, 'Anna');
+    const level = candidate.seat?.paper?.levels[0] ?? expect.fail();
+    await candidate.submitLabs((_, seed) =>
+      labRunOf(play(createSession({ level, seed }), solutionOf(levelCalled(id), seed))),
+    );
+    await candidate.act(0, { act: 'finish' });
+    expect((await candidate.result()).evidence.result).toMatchObject({ points: 1000, rooms: { [id]: 100 } });
+  });
+});

@@ -1,0 +1,181 @@
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import type { LogEntry } from '#classroom';
+import { openSqlite } from '#server';
+import { classCommand } from '../../src/cli/class-command.ts';
+import { runCommand } from '../../src/cli/run-command.ts';
+import { readFixture } from '../released/fixtures.ts';
+import { Candidate } from '../support/class/candidate.ts';
+import { DeskClient } from '../support/class/desk-client.ts';
+import { ServerProcess } from '../support/class/server-process.ts';
+import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
+import { outcomeOf } from '../support/class/test-server.ts';
+import { Trainer } from '../support/class/trainer.ts';
+import { until } from '../support/class/trial.ts';
+import { freePort } from '../support/serve-built-app.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'cluster-room-'));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+function newFolder(files: Readonly<Record<string, string | Buffer>> = {}): string {
+  const folder = mkdtempSync(join(root, 'data-'));
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+  return folder;
+}
+
+/** Runs `cluster-room class`, and returns its exit code followed by its output. */
+async function run(...args: readonly string[]): Promise<string> {
+  const lines: string[] = [];
+  const print = (line: string) => lines.push(line);
+  return `${await runCommand(classCommand, args, { line: print, error: print })} ${lines.join('\n')}`;
+}
+
+const tryToServe = async (...args: readonly string[]) =>
+  run('--host', '127.0.0.1', '--port', String(await freePort()), '--no-open', ...args);
+
+async function serve(storage: readonly string[], port?: number) {
+  const server = new ServerProcess(port ?? (await freePort()), storage);
+  onTestFinished(async () => void (await server.kill()));
+  await server.start();
+  const trainer = new Trainer(server.url);
+  if (server.password !== '') await trainer.logOn(server.password);
+  return { server, trainer };
+}
+
+async function newStorage(kind: string): Promise<[string, string, ...string[]]> {
+  if (kind === 'SQLite') return ['--data', newFolder()];
+  const postgres = new TemporaryPostgres(await freePort());
+  onTestFinished(() => postgres.close());
+  return ['--data', newFolder(), '--postgres', postgres.address];
+}
+
+it.skipIf(process.platform === 'win32').each(['SIGTERM', 'SIGINT'] as const)(
+  'after %s, a copy of classes.db is complete',
+  async (signal) => {
+    const folder = newFolder({ 'classes.db': '' });
+    const { server, trainer } = await serve(['--data', folder]);
+    const { pin } = await trainer.makeClass();
+    expect(new Set(readdirSync(folder).map((name) => statSync(join(folder, name)).mode & 0o777))).toEqual(
+      new Set([0o600]),
+    );
+    expect(await server.kill(signal)).toBe(0);
+    const copy = join(newFolder(), 'copy.db');
+    copyFileSync(join(folder, 'classes.db'), copy);
+    expect(await openSqlite(copy).all('select pin from classes')).toEqual([{ pin }]);
+  },
+);
+
+it('a running server keeps a second one out of its folder, but allows a password reset', async () => {
+  const storage = await newStorage('SQLite');
+  const { server, trainer } = await serve(storage);
+  expect(await tryToServe(...storage)).toMatch(/^1 Another class server is using .*$/);
+  const [, password = ''] =
+    /^0 New instructor password: (\w+)/.exec(await run('reset-password', ...storage)) ?? [];
+  expect(await outcomeOf(trainer.ask('GET', 'trainer/classes'))).toBe('403 notTrainer');
+  expect(await outcomeOf(trainer.logOn(server.password))).toBe('403 wrongPassword');
+  expect(await outcomeOf(trainer.logOn(password))).toBe('ok');
+});
+
+it('reports storage problems in one line', async () => {
+  const truncated = readFixture('10/classes.db').subarray(0, 200_000);
+  for (const content of ['not a database, but long enough to look like one', truncated])
+    expect(await tryToServe('--data', newFolder({ 'classes.db': content }))).toMatch(
+      /^1 The database .* is damaged.*$/,
+    );
+  expect(await tryToServe('--data', join(newFolder({ file: '' }), 'file'))).toMatch(
+    /^1 The data folder .* cannot be used.*$/,
+  );
+  const unreachable = await tryToServe(
+    '--data',
+    newFolder(),
+    '--postgres',
+    `postgres://user:hunter2@127.0.0.1:${await freePort()}/db`,
+  );
+  expect(unreachable).toMatch(/^1 PostgreSQL is unavailable.*$/);
+  expect(unreachable).not.toContain('hunter2');
+  expect(await run('backup', join(root, 'none'), '--data', newFolder())).toMatch(
+    /^1 There is no class database.*$/,
+  );
+});
+
+describe.runIf(hasPostgres()).each([
+  ['SQLite', 'PostgreSQL'],
+  ['PostgreSQL', 'SQLite'],
+])('a backup taken from %s during a class', (from, to) => {
+  it(`restores completely into ${to}, and the class continues`, async () => {
+    const [source, target, port] = [await newStorage(from), await newStorage(to), await freePort()];
+    mkdirSync(join(source[1], 'levels/mine'), { recursive: true });
+    writeFileSync(join(source[1], 'levels/mine/notes.txt'), 'Grüße');
+    const { server, trainer } = await serve(source, port);
+    const candidate = await Candidate.start(server.url, (await trainer.makeSitting()).pin, 'Carla');
+    await candidate.act(0, { act: 'finish' });
+    const [result, key] = [await candidate.result(), await trainer.ask('GET', 'key')];
+    const { id, pin } = await trainer.makeClass();
+    const clients = await Promise.all(
+      ['A', 'B', 'C'].map((name) => DeskClient.sitDown(trainer, server.url, pin, name)),
+    );
+    onTestFinished(() => void clients.map((client) => client.close()));
+    const logOf = async ({ seat }: DeskClient) =>
+      (await trainer.ask<{ entries: LogEntry[] }>('GET', `trainer/seats/${seat.id}/log`)).entries;
+    const working = setInterval(() => clients.map((client) => client.work(1000)), 30);
+    onTestFinished(() => clearInterval(working));
+    await until(
+      async () => (await Promise.all(clients.map(logOf))).every((log) => log.length > 5),
+      'some work',
+    );
+    const file = join(newFolder(), 'class.backup');
+    expect(await run('backup', file, ...source)).toMatch(/^0 /);
+    // The first trainee leaves, so only the backup has their work.
+    const departed = clients.shift() ?? expect.fail();
+    departed.close();
+    await trainer.order(id, { id: 'after-backup', to: 'all', at: null, say: 'Hello' });
+    await until(() => clients.every(({ desk }) => desk.memory().have === 1), 'the message');
+    clearInterval(working);
+    await server.kill();
+
+    expect(await run('restore', file, ...target)).toMatch(/^0 .*classes and sittings: 2/);
+    await serve(target, port);
+    await trainer.logOn(server.password);
+    expect([await candidate.result(), await trainer.ask('GET', 'key')]).toEqual([result, key]);
+    expect(readFileSync(join(target[1], 'levels/mine/notes.txt'), 'utf8')).toBe('Grüße');
+    expect((await logOf(departed)).slice(0, 6)).toEqual(departed.desk.session.log().slice(0, 6));
+    await trainer.order(id, { id: 'after-restore', to: 'all', at: null, pace: 'paused' });
+    await until(() => clients.every(({ desk }) => desk.classTime().pace === 'paused'), 'the pause');
+    for (const client of clients)
+      await expect.poll(() => logOf(client), { timeout: 30_000 }).toEqual(client.desk.session.log());
+    expect((await trainer.desks(id)).map(({ doubt }) => doubt)).toEqual([null, null, null]);
+  });
+});
+
+it('backs up an unversioned database, rejects bad backups, and never overwrites', async () => {
+  const [source, target] = [newFolder({ 'classes.db': readFixture('10/classes.db') }), newFolder()];
+  const file = join(newFolder(), 'class.backup');
+  expect(await run('backup', file, '--data', source)).toMatch(/^0 /);
+  expect(await run('backup', file, '--data', source)).toMatch(/^1 .*already exists/);
+  const header = (schema: string) => JSON.stringify({ format: 'cluster-room-backup', version: 1, schema });
+  const restoreFrom = (content: string | Buffer) =>
+    run('restore', join(newFolder({ content }), 'content'), '--data', target);
+  const escaping = gzipSync(`${header('001-baseline')}\n{"path":"levels/../../x","base64":""}`);
+  for (const content of ['', 'text', readFileSync(file).subarray(0, -100), escaping])
+    expect(await restoreFrom(content)).toMatch(/^1 .*is damaged or is not a backup/);
+  expect(await restoreFrom(gzipSync(header('999-future')))).toMatch(/^1 .*newer release/);
+  expect(await run('restore', join(root, 'missing'), '--data', target)).toMatch(/^1 .*cannot be read/);
+  expect(await run('restore', file, '--data', target)).toMatch(/^0 /);
+  expect(await run('restore', file, '--data', target)).toMatch(/^1 .*not empty/);
+  const rows = (folder: string, table: string) =>
+    openSqlite(join(folder, 'classes.db')).all(`select * from ${table}`);
+  for (const table of ['seats', 'pieces', 'orders', 'levels', 'facts', 'exam_acts', 'exam_results'])
+    expect(await rows(target, table)).toEqual(await rows(source, table));
+});

@@ -1,0 +1,84 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { ClassStore, InstructorAccount, openPostgres } from '#server';
+import { DeskClient } from '../support/class/desk-client.ts';
+import { ServerProcess } from '../support/class/server-process.ts';
+import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
+import { Trainer } from '../support/class/trainer.ts';
+import { runTrial, until } from '../support/class/trial.ts';
+import { freePort } from '../support/serve-built-app.ts';
+
+const RESTARTS = Number(process.env['POSTGRES_RESTARTS'] ?? 3);
+const TRAINEES = 25;
+
+describe.runIf(hasPostgres())('a class server on PostgreSQL', () => {
+  let folder: string;
+  let postgres: TemporaryPostgres;
+  let server: ServerProcess;
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
+    postgres = new TemporaryPostgres(await freePort());
+    server = new ServerProcess(await freePort(), ['--postgres', postgres.address, '--data', folder]);
+    await server.start();
+  });
+  afterAll(async () => {
+    await server.kill();
+    postgres.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  async function connect(address = postgres.address) {
+    const database = await openPostgres(address);
+    onTestFinished(() => database.close());
+    return database;
+  }
+
+  it('can start on an empty database at the same time as others, and only one generates the password', async () => {
+    await (await connect()).all('create database empty');
+    const databases = await Promise.all(
+      [1, 2, 3, 4].map(() => connect(postgres.address.replace(/postgres$/, 'empty'))),
+    );
+    await Promise.all(databases.map((database) => ClassStore.open(database)));
+    const passwords = await Promise.all(
+      databases.map((database) => new InstructorAccount(database).initialize()),
+    );
+    expect(passwords.filter((password) => password !== null)).toHaveLength(1);
+  });
+
+  it('delivers a pause that is sent while LISTEN is reconnecting', async () => {
+    const trainer = new Trainer(server.url);
+    await trainer.logOn(server.password);
+    const { id, pin } = await trainer.makeClass();
+    const client = await DeskClient.sitDown(trainer, server.url, pin, 'Anna');
+    onTestFinished(() => client.close());
+    client.work(1000);
+    await until(() => client.isAllKept(), 'the connection');
+    await (await connect()).all(
+      "select pg_terminate_backend(pid) from pg_stat_activity where query like 'listen %'",
+    );
+    await until(() => server.log.includes('connection was lost'), 'the outage');
+    await trainer.order(id, { id: 'pause', to: 'all', at: null, pace: 'paused' });
+    await expect.poll(() => client.desk.classTime().pace, { timeout: 30_000 }).toBe('paused');
+  });
+
+  it(`survives ${RESTARTS} database restarts under ${TRAINEES} active trainees and loses nothing`, async () => {
+    const { pid } = server;
+    let restarts = 0;
+    const disrupt = () => postgres.restart(restarts++ % 2 === 0 ? 'fast' : 'immediate');
+    const result = await runTrial(server, {
+      desks: TRAINEES,
+      kills: RESTARTS,
+      orders: RESTARTS * 8,
+      everyMs: 300,
+      disrupt,
+    });
+    expect([restarts, server.pid]).toEqual([RESTARTS, pid]);
+    expect(result).toMatchObject({
+      ordersInLogs: RESTARTS * 8 * TRAINEES,
+      entriesLost: 0,
+      confirmed: TRAINEES,
+    });
+  });
+});

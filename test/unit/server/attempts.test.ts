@@ -1,0 +1,104 @@
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { Desk } from '#classroom';
+import { createSession } from '#session';
+import { Attempts } from '../../../src/server/attempts.ts';
+import { levelCalled } from '../../levels/support.ts';
+import { DeskClient, type StoredSeat } from '../../support/class/desk-client.ts';
+import { InProcessVerifier, startTestServer, type TestServer } from '../../support/class/test-server.ts';
+import { Trainer } from '../../support/class/trainer.ts';
+import { until } from '../../support/class/trial.ts';
+
+let server: TestServer;
+beforeAll(async () => {
+  server = await startTestServer();
+});
+afterAll(() => server.close());
+
+async function takeSeat(wanted: Parameters<Trainer['makeClass']>[0] = {}) {
+  const { id, pin } = await server.trainer.makeClass(wanted);
+  const { token } = await server.trainer.ask<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
+  const client = await DeskClient.open(server.url, token);
+  onTestFinished(() => client.close());
+  return { id, token, client, attempts: async () => (await server.trainer.desks(id))[0]?.attempts };
+}
+
+it('keeps every attempt and its injected fault, even if the trainee restarts twice while offline', async () => {
+  const { id, token, client, attempts } = await takeSeat();
+  const fault = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
+  await server.trainer.order(id, { id: 'fault', to: 'all', at: null, do: fault });
+  await until(() => client.desk.memory().have === 1, 'the fault');
+  client.close();
+  client.work(120_000);
+  const { session } = client.desk;
+  const second = new Desk(createSession(session), client.desk.memoryAnew(), () => {}, Date.now);
+  const third = await DeskClient.open(server.url, token, second.memoryAnew());
+  onTestFinished(() => third.close());
+  third.work(1000);
+  const { lostUserMs } = session.report();
+  expect(lostUserMs).toBeGreaterThan(0);
+  await expect.poll(attempts, { timeout: 20_000 }).toMatchObject([
+    { attempt: 1, doubt: null, faults: 1, row: { now: 120_000, lostUserMs } },
+    { attempt: 2, doubt: null, row: { now: 0 } },
+    { attempt: 3, doubt: null, faults: 1, row: { now: 1000 } },
+  ]);
+  expect(await server.trainer.ask('GET', `trainer/seats/${client.seat.id}/attempts/1`)).toMatchObject({
+    entries: session.log(),
+  });
+});
+
+it('stores a result without an instructor watching, and does not replay it after a restart', async () => {
+  const { client } = await takeSeat();
+  client.playSolution();
+  const gold = [{ attempt: 1, score: { points: 100, medal: 'gold' } }];
+  await expect
+    .poll(() => server.store.results.ofSeat(client.seat.id), { timeout: 20_000 })
+    .toMatchObject(gold);
+  const verifier = new InProcessVerifier();
+  const asked = vi.spyOn(verifier, 'ask');
+  const state = (await server.store.state(client.seat.id)) ?? expect.fail();
+  expect(await new Attempts(server.store, verifier, console).through(client.seat, state)).toMatchObject(gold);
+  expect(asked).not.toHaveBeenCalled();
+});
+
+it.each([
+  ['a wrong hash', { hash: '0123456789abcdef' }, 'hash'],
+  ['rules older than its class', { simVersion: 9 }, 'rules'],
+  ['rules from a later release', { simVersion: 999 }, 'rules'],
+])('flags a run with %s and gives it no score', async (_, change, why) => {
+  const { client, attempts } = await takeSeat();
+  const news = client.desk.news.bind(client.desk);
+  client.desk.news = (kept) => ({ ...news(kept), ...change });
+  client.playSolution();
+  await until(() => client.isAllKept(), 'the log');
+  expect(await attempts()).toMatchObject([{ doubt: { why }, score: null }]);
+  expect(await server.store.results.ofSeat(client.seat.id)).toEqual([]);
+});
+
+it('serves each class its own id, texts and solution, even when the level hashes are equal', async () => {
+  const level = levelCalled('28-the-red-light');
+  const versions = [
+    level,
+    { ...level, id: 'own.copy' },
+    { ...level, texts: { en: { ...level.texts['en'], title: 'Edited' } } },
+    { ...level, reference: level.reference.slice(1) },
+  ];
+  const seats = [];
+  for (const version of versions) seats.push(await takeSeat({ levelId: version.id, level: { ...version } }));
+  const served = await Promise.all(
+    seats.map(({ token }) => new Trainer(server.url).takeToken(token).ask<StoredSeat>('GET', 'seat')),
+  );
+  expect(served.map((seat) => seat.level)).toMatchObject(
+    versions.map(({ id, texts, reference }) => ({ id, texts, reference })),
+  );
+  expect(await server.trainer.ask('GET', `trainer/levels/${level.hash}`)).toMatchObject({ hash: level.hash });
+});
+
+it('logs a failed write, and stores the entries when the browser resends them', async () => {
+  const failing = vi.spyOn(server.store, 'addPieces').mockRejectedValueOnce(new Error('disk full'));
+  const { client, attempts } = await takeSeat();
+  client.work(1000);
+  await until(() => client.isAllKept(), 'the log');
+  failing.mockRestore();
+  expect(server.log.join()).toMatch(/"level":"error".*disk full.*Progress could not be saved/);
+  expect(await attempts()).toMatchObject([{ doubt: null, row: { now: 1000 } }]);
+});
