@@ -1,5 +1,5 @@
 import { hashOf } from '#kernel';
-import { type FirstSaveFile, isReplayable, type RecordedRun, recordRun, type SaveFile } from '#session';
+import type { FirstSaveFile, RecordedRun, SaveFile } from '#session';
 
 /** Who gives nearly every command. */
 const USUAL_ACTOR = 'trainee:1';
@@ -18,11 +18,18 @@ export type ShortRun = readonly [
   earlier?: RecordedRun['earlier'],
 ];
 
-/** Reduces a save to what a replay needs. Returns null if its log does not reach back to the start of the level. */
-export function shortRun(save: SaveFile): ShortRun | null {
-  // An imported progress file can contain saves in the first format.
-  if (save.version !== 2 || !isReplayable(save)) return null;
-  const { entries, simVersion, now, hash, earlier } = recordRun(save);
+/**
+ * Reduces a save to what a replay needs.
+ *
+ * @param migrated the complete record of a run that began under earlier rules. Without it, such a run returns null.
+ */
+export function shortRun(save: SaveFile, migrated?: RecordedRun): ShortRun | null {
+  if (save.base !== null && migrated === undefined) return null;
+  const { entries, simVersion, now, hash, earlier }: RecordedRun = migrated ?? {
+    ...save,
+    entries: save.log,
+    now: save.at,
+  };
   let before = 0;
   const log = entries.map(({ at, actor, command }) => {
     const after = at - before;

@@ -1,5 +1,5 @@
 import { type LevelStanding, type LmsPackage, packValue, type Standing, shortRun, standingOf } from '#lms';
-import type { SaveFile } from '#session';
+import { recordRun, type SaveFile } from '#session';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import type { Keeper } from '../store/keeper.ts';
 import { parseProgress, progressIn } from '../store/progress.ts';
@@ -92,8 +92,8 @@ function packedOnce(key: string, thing: Thing): string | null {
 
 function pack(key: string, value: unknown): string | null {
   if (!RUN.test(key)) return packValue([key, value]);
-  const { save, outcome, hints, joined } = value as RunRecord;
-  const short = shortRun(save as SaveFile);
+  const { save, outcome, hints, joined } = value as RunRecord & { readonly save: SaveFile };
+  const short = shortRun(save, save.base?.history && recordRun(save));
   return short === null ? null : packValue([key, short, { outcome, hints, joined }]);
 }
 
