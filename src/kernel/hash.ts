@@ -43,15 +43,61 @@ export function canonical(value: unknown, record?: readonly object[]): string {
  * `record`: a list in the value that only grows. Its items are written once, however often the value is hashed.
  */
 export function hashOf(value: unknown, record?: readonly object[]): string {
-  const text = canonical(value, record);
-  let a = 0xdeadbeef;
-  let b = 0x41c6ce57;
+  return digestOf(absorb(INITIAL_STATE, canonical(value, record)));
+}
+
+type HashState = readonly [a: number, b: number];
+
+const INITIAL_STATE: HashState = [0xdeadbeef, 0x41c6ce57];
+
+function absorb(state: HashState, text: string): HashState {
+  let a = state[0] | 0;
+  let b = state[1] | 0;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
     a = Math.imul(a ^ unit, 2654435761);
     b = Math.imul(b ^ unit, 1597334677);
   }
+  return [a, b];
+}
+
+function digestOf(state: HashState): string {
+  let [a, b] = state;
   a = Math.imul(a ^ (a >>> 16), 2246822507) ^ Math.imul(b ^ (b >>> 13), 3266489909);
   b = Math.imul(b ^ (b >>> 16), 2246822507) ^ Math.imul(a ^ (a >>> 13), 3266489909);
   return (a >>> 0).toString(16).padStart(8, '0') + (b >>> 0).toString(16).padStart(8, '0');
+}
+
+interface HashedMember {
+  readonly value: unknown;
+  readonly length: number;
+  readonly text: string;
+  readonly before: HashState;
+  readonly after: HashState;
+}
+
+const OBJECT_START = absorb(INITIAL_STATE, '{');
+
+/**
+ * Computes `hashOf` for successive versions of an object, and reuses the work for unchanged members. Members must not be
+ * modified in place, except that an array may grow.
+ */
+export class IncrementalHasher {
+  private readonly members = new Map<string, HashedMember>();
+
+  hash(object: object, record?: readonly object[]): string {
+    let state = OBJECT_START;
+    for (const key of Object.keys(object).sort()) {
+      const value = (object as Record<string, unknown>)[key];
+      if (value === undefined) continue;
+      const length = Array.isArray(value) ? value.length : 0;
+      const known = this.members.get(key);
+      const isUnchanged = known?.value === value && known.length === length;
+      const text = isUnchanged ? known.text : `${JSON.stringify(key)}:${canonical(value, record)},`;
+      const after = isUnchanged && known.before === state ? known.after : absorb(state, text);
+      this.members.set(key, { value, length, text, before: state, after });
+      state = after;
+    }
+    return digestOf(absorb(state, '}'));
+  }
 }

@@ -1,5 +1,5 @@
 export { InvariantError, invariant } from './assert.ts';
-export { canonical, hashOf } from './hash.ts';
+export { canonical, hashOf, IncrementalHasher } from './hash.ts';
 export type { Actor, Envelope } from './log.ts';
 export { nearest } from './nearest.ts';
 export type { Lane, QueuedEvent, QueueItem } from './queue.ts';

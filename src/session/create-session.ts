@@ -13,7 +13,7 @@ import {
   type Verdict,
   type World,
 } from '#domain';
-import { type Actor, type Envelope, hashOf, ms, type SimTime } from '#kernel';
+import { type Actor, type Envelope, IncrementalHasher, ms, type SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { dealLevel } from './deal-level.ts';
 import { floorOf } from './floor.ts';
@@ -106,7 +106,7 @@ class LiveSession implements Session {
   /** Tables of the newest world that nobody has been given yet. */
   private own = new OwnTables();
   private reported: { readonly world: World; readonly report: ScoreReport } | null;
-  private hashed: { readonly world: World; readonly hash: string } | null = null;
+  private readonly hasher = new IncrementalHasher();
 
   constructor(level: CompiledLevel, seed: number, past: Past) {
     this.level = level;
@@ -192,9 +192,9 @@ class LiveSession implements Session {
   }
 
   hash(): string {
-    if (this.hashed?.world !== this.world)
-      this.hashed = { world: this.world, hash: hashOf(this.world, this.world.events) };
-    return this.hashed.hash;
+    // The hasher compares tables by identity, so they must be copied before the next write.
+    this.own.letGo();
+    return this.hasher.hash(this.world, this.world.events);
   }
 
   worldAt(at: SimTime): World {
