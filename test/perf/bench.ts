@@ -8,6 +8,7 @@ import { engineLong } from './sections/engine-long.ts';
 import { roomFrames } from './sections/room-frames.ts';
 import { roomStart } from './sections/room-start.ts';
 import { spared } from './sections/spared.ts';
+import { verification } from './sections/verification.ts';
 
 const SECTIONS: readonly BenchSection[] = [
   bundleSize,
@@ -18,6 +19,7 @@ const SECTIONS: readonly BenchSection[] = [
   spared,
   classroom,
   crowd,
+  verification,
   roomStart,
   roomFrames,
 ];

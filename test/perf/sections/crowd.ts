@@ -28,7 +28,7 @@ export const crowd: BenchSection = {
     }
     const [first, second] = servers as [ServerProcess, ServerProcess];
     const trainer = new Trainer(second.url);
-    await trainer.logOn(second.password);
+    await trainer.logOn(first.password);
     const { id, pin } = await trainer.makeClass();
     const traffic: CrowdTraffic = { delays: [], outages: [], lost: 0 };
     const desks: CrowdDesk[] = [];

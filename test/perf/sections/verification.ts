@@ -1,0 +1,136 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { StoredSeat } from '../../support/class/desk-client.ts';
+import { ServerProcess } from '../../support/class/server-process.ts';
+import { Trainer } from '../../support/class/trainer.ts';
+import { freePort } from '../../support/serve-built-app.ts';
+import { type BenchSection, quantile } from '../measure.ts';
+import { RecordedTrainee, recordMessages } from '../recorded-trainee.ts';
+import { buildProgram } from '../sites.ts';
+
+/** One class each on a build level, an audit level and a troubleshooting level. */
+const LEVELS = ['01-first-cluster', '06-somebody-elses-cluster', '28-the-red-light'];
+const MAX_SECONDS = 120;
+/** Trainees start one after another over this period. */
+const RAMP_UP_MS = 20_000;
+/** The same interval as on the instructor's page. */
+const POLL_MS = 1000;
+
+/** A module that makes the server and its verifier process record their resource usage. */
+const usageProbe = (folder: string): string =>
+  `data:text/javascript,${encodeURIComponent(`import { appendFileSync } from 'node:fs';
+    const file = ${JSON.stringify(folder)} + '/' + process.pid + '.usage';
+    setInterval(() => appendFileSync(file, JSON.stringify(process.resourceUsage()) + '\\n'), 500).unref();`)}`;
+
+function usageIn(folder: string) {
+  const total = { cpuMs: 0, peakMb: 0 };
+  for (const name of readdirSync(folder).filter((file) => file.endsWith('.usage'))) {
+    const usage = JSON.parse(
+      readFileSync(join(folder, name), 'utf8').split('\n').at(-2) ?? '',
+    ) as NodeJS.ResourceUsage;
+    total.cpuMs += (usage.userCPUTime + usage.systemCPUTime) / 1000;
+    total.peakMb += (usage.maxRSS * 1024) / 1e6;
+  }
+  return total;
+}
+
+/** Creates a class in which every trainee has a different seed. Returns the function that runs it. */
+async function prepareClass(url: string, trainer: Trainer, levelId: string, size: number) {
+  const { id, pin } = await trainer.makeClass({ levelId, level: undefined });
+  const trainees = new Map<string, RecordedTrainee>();
+  for (let index = 0; index < size; index++) {
+    const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin, name: `Trainee ${index}` });
+    const { seat, level } = await new Trainer(url).takeToken(token).ask<StoredSeat>('GET', 'seat');
+    trainees.set(seat.id, new RecordedTrainee(token, recordMessages(level, seat.seed, MAX_SECONDS)));
+  }
+  const poll = async () => {
+    const desks = await trainer.desks(id);
+    for (const desk of desks)
+      if (desk.row !== null && desk.doubt === null) trainees.get(desk.id)?.markVerified(desk.row.now);
+    return desks;
+  };
+  return async () => {
+    const all = [...trainees.values()];
+    const done = Promise.all(
+      all.map((trainee, index) => sleep((index * RAMP_UP_MS) / size).then(() => trainee.play(url))),
+    );
+    while ((await Promise.race([done, sleep(POLL_MS)])) === undefined) await poll();
+    return { trainees: all, desks: await poll() };
+  };
+}
+
+async function measure(program: string, count: number) {
+  const folder = mkdtempSync(join(tmpdir(), 'cluster-room-bench-'));
+  const server = new ServerProcess(
+    await freePort(),
+    ['--data', folder],
+    ['--import', usageProbe(folder), program],
+  );
+  await server.start();
+  try {
+    const trainer = new Trainer(server.url);
+    await trainer.logOn(server.password);
+    const classes = [];
+    for (const level of LEVELS)
+      classes.push(await prepareClass(server.url, trainer, level, count / LEVELS.length));
+    const before = usageIn(folder);
+    const results = await Promise.all(classes.map((run) => run()));
+    await sleep(POLL_MS);
+    const { cpuMs, peakMb } = usageIn(folder);
+    const trainees = results.flatMap((result) => result.trainees);
+    return {
+      peakMb,
+      cpuMsEach: (cpuMs - before.cpuMs) / count,
+      lagsMs: trainees.flatMap(({ lagsMs }) => lagsMs),
+      unverified: trainees.filter(({ pending }) => pending > 0).length,
+      won: results.flatMap(({ desks }) => desks).filter(({ row }) => row?.outcome === 'won').length,
+    };
+  } finally {
+    await server.kill();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** One server on SQLite verifies real logs from 300 trainees. The baseline is the same workload with 30. */
+export const verification: BenchSection = {
+  name: 'verification',
+  async run() {
+    const program = await buildProgram();
+    const [small, large] = [await measure(program, 30), await measure(program, 300)];
+    const lagOf = ({ lagsMs }: typeof small) => quantile(lagsMs, 0.95) / 1000;
+    const row = (name: string, value: number, unit: string, limit: number, detail: string) =>
+      ({ name, value, unit, limit, detail, sense: 'at most' }) as const;
+    return [
+      row(
+        'Runs not verified',
+        small.unverified + large.unverified,
+        '',
+        0,
+        `${large.lagsMs.length} updates and ${large.won} wins from 300 trainees`,
+      ),
+      row(
+        'Verification lag, 95th percentile',
+        lagOf(large),
+        's',
+        2,
+        `${lagOf(small).toFixed(2)} s with 30 trainees`,
+      ),
+      row(
+        'Peak memory of server and verifier',
+        large.peakMb,
+        'MB',
+        1000,
+        `${small.peakMb.toFixed(0)} MB with 30 trainees`,
+      ),
+      row(
+        'CPU time per trainee, 300 against 30',
+        large.cpuMsEach / small.cpuMsEach,
+        'times',
+        1.2,
+        `${large.cpuMsEach.toFixed(0)} ms against ${small.cpuMsEach.toFixed(0)} ms`,
+      ),
+    ];
+  },
+};
