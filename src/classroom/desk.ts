@@ -84,6 +84,8 @@ export class Desk {
     this.onOrders = onOrders;
     this.now = now;
     this.timed = new ObeyingSession(session, () => this.kept.orders);
+    // After a restart, the instructor's faults must strike before the trainee can act, even while paused.
+    this.timed.obey();
   }
 
   memory(): DeskMemory {

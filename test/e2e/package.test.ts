@@ -1,15 +1,22 @@
+import { mkdtempSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import type { Page } from 'playwright-core';
 import { build } from 'vite';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { dealLevel } from '#session';
+import { levelCalled } from '../levels/support.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
+import { joinClass, shownPin, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { Trainer } from '../support/class/trainer.ts';
 import { until } from '../support/class/trial.ts';
 import { InstalledPackage } from '../support/installed-package.ts';
+import { setPace } from '../support/play/moves.ts';
 import { pointerHands } from '../support/play/pointer-hands.ts';
+import { atPrompt } from '../support/play/prompt.ts';
 import { freePort } from '../support/serve-built-app.ts';
 
 describe('the package, installed in an empty folder', () => {
@@ -69,19 +76,69 @@ describe('the package, installed in an empty folder', () => {
     });
   });
 
-  it('serves a class and lives through what its desks do', async () => {
-    const program = join(installed.folder, 'node_modules/cluster-room/program/cli/cluster-room.js');
-    const data = join(installed.folder, 'classes');
-    const server = new ServerProcess(await freePort(), ['--data', data], [program]);
-    await server.start();
-    const trainer = new Trainer(server.url);
-    await trainer.logOn(server.password);
+  it('serves a class and verifies its runs', async () => {
+    const { server, trainer } = await serveClass(installed);
     const { id, pin } = await trainer.makeClass();
     const desk = await DeskClient.sitDown(trainer, server.url, pin, 'Anna');
     desk.work(60_000);
     await until(() => desk.isAllKept(), 'the log');
     expect(await trainer.desks(id)).toMatchObject([{ doubt: null, row: { now: 60_000 } }]);
     desk.close();
-    await server.kill();
+  });
+
+  it('takes a class through a troubleshooting level to the class debrief', async () => {
+    const { server, trainer } = await serveClass(installed);
+    const browser = await workerBrowser();
+    const instructor = await signInAsInstructor(browser, server);
+    const pin = await createUnpluggedCase(instructor);
+    const bert = await DeskClient.sitDown(trainer, server.url, pin, 'Bert');
+    onTestFinished(() => bert.close());
+    bert.playSolution();
+    const anna = await joinClass(await newPage(browser, { reducedMotion: true }), server, pin, 'Anna');
+    const hands = pointerHands(anna);
+    await setPace(hands, 'Pause');
+    await hands.connect('NODE2/nic1', 'LAN-SW1/3');
+    await setPace(hands, '10 times');
+    await hands.openScreen('NODE2');
+    await atPrompt(hands, 'NODE2', [['net start clussvc', /start/]]);
+    const skipAhead = async () => {
+      // The button disappears when the run ends.
+      await anna
+        .getByRole('button', { name: /next event/i })
+        .press('Enter', { timeout: 5000 })
+        .catch(() => {});
+      return (await trainer.desks(bert.seat.classId)).map(({ row }) => row?.outcome);
+    };
+    await expect.poll(skipAhead, { timeout: 180_000, interval: 200 }).toEqual(['won', 'won']);
+    await instructor.getByRole('link', { name: 'Look back together' }).click();
+    for (const name of ['Anna', 'Bert'])
+      await instructor.getByRole('img', { name: new RegExp(`Outages of ${name}: \\d`) }).waitFor();
+    expect([...pageProblems(instructor), ...pageProblems(anna)]).toEqual([]);
   });
 });
+
+async function serveClass({ folder }: InstalledPackage) {
+  const program = join(folder, 'node_modules/cluster-room/program/cli/cluster-room.js');
+  const server = new ServerProcess(
+    await freePort(),
+    ['--data', mkdtempSync(join(folder, 'classes-'))],
+    [program],
+  );
+  onTestFinished(async () => void (await server.kill()));
+  await server.start();
+  const trainer = new Trainer(server.url);
+  await trainer.logOn(server.password);
+  return { server, trainer };
+}
+
+/** The PIN selects the variant of level 28. Creates classes until one has the unplugged cable, and returns its PIN. */
+async function createUnpluggedCase(page: Page): Promise<string> {
+  const level = levelCalled('28-the-red-light');
+  for (;;) {
+    await page.getByLabel('Level').selectOption(level.id);
+    await page.getByRole('button', { name: 'Make the class' }).click();
+    const pin = await shownPin(page);
+    if (dealLevel(level, Number(pin)).drawn?.includes('plug')) return pin;
+    await page.getByRole('link', { name: 'All classes' }).click();
+  }
+}

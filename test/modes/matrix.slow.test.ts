@@ -3,20 +3,25 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { initI18n } from '#i18n';
 import { openAnySave } from '#released';
+import { type Database, openDataFolder } from '#server';
 import { createSession, type Session } from '#session';
-import { importFile } from '../../src/app/game/import-file.ts';
 import { openServices } from '../../src/app/services.ts';
 import { type Keeper, memoryKeeper } from '../../src/app/store/keeper.ts';
 import { parseProgress, withRun } from '../../src/app/store/progress.ts';
 import { readRun, writeRun } from '../../src/app/store/runs.ts';
 import { levelCalled } from '../levels/support.ts';
-import { Candidate } from '../support/class/candidate.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { labRunOf, play, solutionOf, splitSolution } from '../support/class/solution.ts';
-import { questionBank, startTestServer, type TestServer } from '../support/class/test-server.ts';
+import {
+  questionBank,
+  startSeededExam,
+  startTestServer,
+  type TestServer,
+} from '../support/class/test-server.ts';
 import { Trainer } from '../support/class/trainer.ts';
 import { Computer } from '../support/lms/computer.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
@@ -29,6 +34,7 @@ const folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
 let server: ServerProcess;
 let platform: LtiPlatform;
 let trainer: Trainer;
+let database: Database;
 
 beforeAll(async () => {
   server = new ServerProcess(await freePort(), ['--data', folder]);
@@ -37,6 +43,8 @@ beforeAll(async () => {
   await Promise.all([server.start(), platform.open()]);
   trainer = new Trainer(server.url);
   await trainer.logOn(server.password);
+  database = await openDataFolder(folder, 'shared');
+  await initI18n('en');
 });
 
 afterEach(() => {
@@ -45,7 +53,7 @@ afterEach(() => {
 });
 
 afterAll(async () => {
-  await Promise.all([server.kill(), platform.close()]);
+  await Promise.all([server.kill(), platform.close(), database.close()]);
   rmSync(folder, { recursive: true, force: true });
 });
 
@@ -70,7 +78,10 @@ async function resume(keeper: Keeper, id: string): Promise<Session> {
 }
 
 /** Plays the solution at a desk, and returns the medal once the server has the same result. */
-async function solveAt(client: DeskClient) {
+async function solveAt(token: string) {
+  // The server picks seeds at random. A fixed one keeps the test reproducible.
+  await database.all('update seats set seed = $1', SEED);
+  const client = await DeskClient.open(server.url, token);
   const { session } = client.desk;
   client.play(solutionOf(session.level, session.seed));
   const { medal, lostUserMs } = session.report();
@@ -106,6 +117,8 @@ describe.each(levelIds)('%s', (id) => {
   it('export and import', async () => {
     const keeper = memoryKeeper();
     vi.stubGlobal('window', { clusterRoomKeeper: keeper });
+    vi.stubGlobal('location', { hash: '' });
+    const { importFile } = await import('../../src/app/game/import-file.ts');
     const imported = await importFile(JSON.stringify(finished.save()), await openServices());
     expect(imported).toEqual({ kind: 'run', levelId: id, hasEnded: true });
     expect((await resume(keeper, id)).report()).toEqual(finished.report());
@@ -115,7 +128,8 @@ describe.each(levelIds)('%s', (id) => {
     const uploaded = await trainer.makeClass({ levelId: id, level: { ...(await loadLevel(id)) } });
     const { pin, settings } = await trainer.makeClass({ levelId: id, level: undefined });
     expect(settings.levelHash).toBe(uploaded.settings.levelHash);
-    expect(await solveAt(await DeskClient.sitDown(trainer, server.url, pin, 'Anna'))).toBe('gold');
+    const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
+    expect(await solveAt(token)).toBe('gold');
   });
 
   it('LTI', async () => {
@@ -126,7 +140,7 @@ describe.each(levelIds)('%s', (id) => {
       },
     };
     const [, token = ''] = (await platform.launch({ claims })).headers.get('location')?.split('?seat=') ?? [];
-    expect(await solveAt(await DeskClient.open(server.url, token))).toBe('gold');
+    expect(await solveAt(token)).toBe('gold');
   });
 
   it.each(['1.2', '2004'] as const)('SCORM %s', async (version) => {
@@ -174,7 +188,7 @@ describe('exam lab', () => {
 
   it.each(bank.rooms.map(({ level }) => level))('%s', async (id) => {
     const { pin } = await examServer.trainer.makeSitting({ examId: id });
-    const candidate = await Candidate.start(examServer.url, pin, 'Anna');
+    const candidate = await startSeededExam(examServer, pin, 'Anna');
     const level = candidate.seat?.paper?.levels[0] ?? expect.fail();
     await candidate.submitLabs((_, seed) =>
       labRunOf(play(createSession({ level, seed }), solutionOf(levelCalled(id), seed))),

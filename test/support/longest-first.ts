@@ -5,6 +5,9 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const LONGEST = [
   'test/levels/prove-levels.slow.test.ts',
   'test/properties/harmless-extras.slow.test.ts',
+  'test/modes/matrix.slow.test.ts',
+  'test/released/upgrade.slow.test.ts',
+  'test/server/',
   'test/e2e/package-from-git.test.ts',
   'test/arch/toolchain.test.ts',
   // A worker imports everything again when it switches projects, so these stay together.
@@ -18,6 +21,8 @@ const LONGEST = [
   'test/e2e/screens-exchange.test.ts',
   'test/e2e/play-level-one-by-keyboard.test.ts',
   'test/e2e/held-exam.test.ts',
+  'test/e2e/trusted-results.test.ts',
+  'test/e2e/upgrade.test.ts',
   'test/e2e/coach-by-keyboard.test.ts',
   'test/e2e/follow-the-coach.test.ts',
   'test/e2e/wizards-resources.test.ts',

@@ -63,7 +63,13 @@ export function GameMenu({
         root.current?.querySelector('button')?.focus();
       }}
     >
-      <button type="button" className="app-button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+      <button
+        type="button"
+        className="app-button"
+        aria-label={`☰ ${t('room:play.menu')}`}
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(!isOpen)}
+      >
         ☰ <span className="top-word">{t('room:play.menu')}</span>
       </button>
       {isOpen && (

@@ -5,6 +5,7 @@ import type { ClassServerParts } from '../../../src/server/class-server.ts';
 import { RunVerifier } from '../../../src/server/judge/judge.ts';
 import { answer, type Question } from '../../../src/server/judge/questions.ts';
 import { levelCalled } from '../../levels/support.ts';
+import { Candidate } from './candidate.ts';
 import { Refused, Trainer } from './trainer.ts';
 
 /** Runs the verifier in the test's process, which saves loading the engine a second time. */
@@ -56,6 +57,19 @@ export async function startTestServer(parts: Partial<ClassServerParts> = {}): Pr
   const trainer = new Trainer(url);
   await trainer.logOn(server.password);
   return { ...server, url, store, trainer, log };
+}
+
+/** Starts an exam with a fixed seed instead of the server's random one, so that the tasks are reproducible. */
+export async function startSeededExam(
+  { url, store }: TestServer,
+  pin: string,
+  name: string,
+): Promise<Candidate> {
+  const candidate = new Candidate(url, name);
+  await candidate.join(pin);
+  await store.database.all('update exam_seats set seed = 7 where begun is null');
+  await candidate.begin();
+  return candidate;
 }
 
 /** Resolves to `ok`, or to the status and error code of a rejected request. */

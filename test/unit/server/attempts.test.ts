@@ -38,7 +38,7 @@ it('keeps every attempt and its injected fault, even if the trainee restarts twi
   expect(lostUserMs).toBeGreaterThan(0);
   await expect.poll(attempts, { timeout: 20_000 }).toMatchObject([
     { attempt: 1, doubt: null, faults: 1, row: { now: 120_000, lostUserMs } },
-    { attempt: 2, doubt: null, row: { now: 0 } },
+    { attempt: 2, doubt: null, faults: 1, row: { now: 0 } },
     { attempt: 3, doubt: null, faults: 1, row: { now: 1000 } },
   ]);
   expect(await server.trainer.ask('GET', `trainer/seats/${client.seat.id}/attempts/1`)).toMatchObject({

@@ -7,6 +7,7 @@ import { solvedLab } from '../../support/class/solution.ts';
 import {
   outcomeOf,
   questionBank,
+  startSeededExam,
   startTestServer,
   type TestServer,
 } from '../../support/class/test-server.ts';
@@ -28,7 +29,7 @@ const join = (pin: string, name: string) =>
 
 async function startSitting(wanted: Parameters<Trainer['makeSitting']>[0] = {}) {
   const { id, pin } = await server.trainer.makeSitting({ from: now, until: now + 10 * MINUTE, ...wanted });
-  const anna = await Candidate.start(server.url, pin, 'Anna');
+  const anna = await startSeededExam(server, pin, 'Anna');
   await anna.answerAll(0, bank.items);
   const row = async (name = 'Anna') =>
     (await server.trainer.sitting(id)).candidates.find((one) => one.name === name) ?? expect.fail();

@@ -2,6 +2,7 @@ import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MIN_PASSWORD_LENGTH } from '#classroom';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import type { Refused } from '../ask-server.ts';
 import { errorText } from '../error-text.ts';
 import { useTrainerLink } from './trainer-link.ts';
 
@@ -39,14 +40,14 @@ function PasswordDialog(props: {
   const { t } = useTranslation('class');
   const ask = useTrainerLink();
   const id = useId();
-  const [problem, setProblem] = useState('');
+  const [problem, setProblem] = useState<Refused | 'mismatch' | null>(null);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const { password, newPassword, confirmation } = Object.fromEntries(new FormData(event.currentTarget));
-    if (newPassword !== confirmation) return setProblem(t('account.mismatch'));
+    if (newPassword !== confirmation) return setProblem('mismatch');
     const answer = await ask<{ readonly token: string }>('POST', 'password', { password, newPassword });
     if (answer.ok) props.onChanged(answer.value.token);
-    else setProblem(errorText(answer.error, t));
+    else setProblem(answer.error);
   };
   const field = (name: 'password' | 'newPassword' | 'confirmation', autoComplete: string) => (
     <>
@@ -69,9 +70,9 @@ function PasswordDialog(props: {
         {field('newPassword', 'new-password')}
         {field('confirmation', 'new-password')}
         <p className="class-quiet">{t('account.hint', { length: MIN_PASSWORD_LENGTH })}</p>
-        {problem !== '' && (
+        {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">
-            {problem}
+            {problem === 'mismatch' ? t('account.mismatch') : errorText(problem, t)}
           </p>
         )}
         <div className="app-row app-dialog-actions">

@@ -1,0 +1,160 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { newPage, workerBrowser } from '../support/browser.ts';
+import { Candidate } from '../support/class/candidate.ts';
+import { joinClass, shownPin, signInAsInstructor } from '../support/class/pages.ts';
+import { ServerProcess } from '../support/class/server-process.ts';
+import { questionBank } from '../support/class/test-server.ts';
+import { Trainer } from '../support/class/trainer.ts';
+import { lookAt } from '../support/screens/looker.ts';
+import { freePort } from '../support/serve-built-app.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
+let server: ServerProcess;
+let trainer: Trainer;
+let browser: Browser;
+let instructor: Page;
+
+beforeAll(async () => {
+  server = new ServerProcess(await freePort(), ['--data', folder]);
+  await server.start();
+  trainer = new Trainer(server.url);
+  await trainer.logOn(server.password);
+});
+
+beforeEach(async () => {
+  browser = await workerBrowser();
+  instructor = await signInAsInstructor(browser, server);
+});
+
+afterAll(async () => {
+  await server.kill();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).last().press('Enter');
+const confirm = (page: Page, name: string) =>
+  page.getByRole('dialog').getByRole('button', { name }).press('Enter');
+const joinAs = async (pin: string, name: string) =>
+  joinClass(await newPage(browser, { reducedMotion: true }), server, pin, name);
+
+async function openClass() {
+  const created = await trainer.makeClass();
+  await instructor.goto(`${server.url}/#/trainer/${created.id}`);
+  const anna = await joinAs(created.pin, 'Anna');
+  await anna.getByText('The trainer has all that you did.').waitFor();
+  return { ...created, anna };
+}
+
+/** Answers every question correctly, then moves the seat to a browser. */
+async function finishedCandidate(pin: string): Promise<Page> {
+  const candidate = await Candidate.start(server.url, pin, 'Carla');
+  await candidate.answerAll(0, questionBank().items);
+  await candidate.submitLabs(() => ({ entries: [], now: 1, hash: '0'.repeat(16) }));
+  await candidate.act(0, { act: 'finish' });
+  const page = await joinAs(pin, 'Carla');
+  await press(instructor, /^Let in/);
+  return page;
+}
+
+it('the instructor sees an abandoned attempt and its fault', async () => {
+  const { id, anna } = await openClass();
+  await trainer.order(id, {
+    id: 'fault',
+    to: 'all',
+    at: null,
+    do: { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } },
+  });
+  await instructor.getByRole('cell', { name: 'users without mail' }).waitFor();
+  await press(anna, /Menu/);
+  await press(anna, 'Give up and start again');
+  await confirm(anna, 'Start again');
+  await press(instructor, '2 attempts by Anna');
+  await instructor.getByText(/Attempt 1: restarted or undone.*Injected faults:\s1/).waitFor();
+  await instructor.getByText(/Attempt 2: in progress.*Injected faults:\s1/).waitFor();
+  await anna.close();
+  expect(await lookAt(instructor, 'attempts')).toEqual([]);
+  await instructor.getByRole('link', { name: 'Open debrief Attempt 1' }).press('Enter');
+  await instructor.getByRole('link', { name: 'Close attempt 1 by Anna' }).press('Enter');
+  const [file] = await Promise.all([
+    instructor.waitForEvent('download'),
+    press(instructor, 'Results as a table'),
+  ]);
+  expect(readFileSync(await file.path(), 'utf8')).toMatch(
+    /;2;"Attempt 1: restarted or undone, .*injected faults: 1"/,
+  );
+});
+
+it('a denied request for a taken name costs neither trainee their seat', async () => {
+  const { pin, anna } = await openClass();
+  await trainer.ask('POST', 'join', { pin, name: 'Bert' });
+  await joinClass(anna, server, pin, 'bert');
+  await instructor.getByRole('button', { name: 'Deny Bert' }).waitFor();
+  await instructor.getByRole('row', { name: /Bert.*not begun/ }).waitFor();
+  expect(await lookAt(instructor, 'seat request')).toEqual([]);
+  await press(instructor, 'Deny Bert');
+  await anna.getByText('Your request was not granted').waitFor();
+  await press(anna, 'Another name');
+  await anna.getByText('You are Anna').waitFor();
+  await press(instructor, 'Lock admission');
+  await instructor.getByRole('button', { name: 'Unlock admission' }).waitFor();
+  await (await joinAs(pin, 'Dora')).getByRole('alert').getByText('Admission is locked').waitFor();
+});
+
+it('a new sitting withholds the review, and waits for a decision on unverifiable labs', async () => {
+  await instructor.getByLabel('Exam', { exact: true }).selectOption('availability');
+  await press(instructor, 'Make the sitting');
+  const carla = await finishedCandidate(await shownPin(instructor));
+  await carla.getByText('One of your labs could not be verified.').waitFor();
+  expect(await lookAt(instructor, 'unverified labs')).toEqual([]);
+  for (const left of [1, 0]) {
+    await press(instructor, 'Exclude lab Carla');
+    await confirm(instructor, 'Exclude lab');
+    await expect.poll(() => instructor.getByRole('alert').count(), { timeout: 30_000 }).toBe(left);
+  }
+  await carla.getByText('You passed with 1000 of 1000 points.').waitFor();
+  expect(await lookAt(carla, 'withheld review')).toEqual([]);
+  await press(instructor, 'Release review');
+  await confirm(instructor, 'Release review');
+  await carla.getByText('the instructor excluded it from your score').first().waitFor();
+});
+
+it('the code printed on a certificate verifies it', async () => {
+  const { id, pin } = await trainer.makeSitting();
+  await instructor.goto(`${server.url}/#/trainer/${id}/exam`);
+  const carla = await finishedCandidate(pin);
+  await carla.getByRole('link', { name: /certificate/i }).press('Enter');
+  const labeled =
+    (await carla.locator('.certificate footer').textContent())?.match(/(?<=: )\w{4}(?:-\w{4})+/g) ?? [];
+  expect(labeled).toHaveLength(1);
+  expect(await lookAt(carla, 'hosted certificate')).toEqual([]);
+  await carla.goto(`${server.url}/#/certificate`);
+  await carla.getByRole('textbox').fill(labeled[0] ?? '');
+  await carla.keyboard.press('Enter');
+  await carla.getByText('Valid: this server has issued it.').waitFor();
+});
+
+it('the join form says who will see the name', async () => {
+  await instructor.goto(`${server.url}/#/class`);
+  expect(await instructor.locator('.class-join').textContent()).toMatch(/show it to the class.*certificate/);
+});
+
+it('the instructor changes the password and stays signed in', async () => {
+  await press(instructor, 'Change password');
+  await instructor.getByLabel('Current password').fill(server.password);
+  await instructor.getByLabel('New password', { exact: true }).fill('Quorum disk');
+  await instructor.getByLabel('Confirm new password').fill('Quorum disc');
+  await instructor.keyboard.press('Enter');
+  await instructor.getByText('The new passwords do not match.').waitFor();
+  expect(await lookAt(instructor, 'change password')).toEqual([]);
+  await instructor.getByLabel('Confirm new password').fill('Quorum disk');
+  await instructor.keyboard.press('Enter');
+  await instructor.getByText('Password changed.').waitFor();
+  server.password = 'Quorum disk';
+  await trainer.logOn(server.password);
+  await press(instructor, 'Make the class');
+  expect(await shownPin(instructor)).toMatch(/^\d{6}$/);
+});
