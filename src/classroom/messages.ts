@@ -240,6 +240,8 @@ export interface DeskOverview {
   readonly doubt: Doubt | null;
   /** Every attempt, oldest first. The last one is the current attempt. */
   readonly attempts: readonly AttemptResult[];
+  /** Only in the live overview: the latest update is still being verified, so the results may be out of date. */
+  readonly isVerifying?: boolean;
 }
 
 /** What a trainer asks for when he makes a class. */

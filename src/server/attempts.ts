@@ -5,8 +5,8 @@ import { canonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { FIRST_RECORDED_RULES } from '#session';
 import { UNSUPPORTED_RULES } from './judge/follow-run.ts';
-import type { Finding } from './judge/judge.ts';
 import { type JudgeProcess, ReplayError } from './judge/judge-process.ts';
+import type { Finding } from './judge/run-verifier.ts';
 import type { ClassStore, DeskState } from './store/class-store.ts';
 
 /** Seats that have not been requested for this long are dropped from memory. */
@@ -21,6 +21,7 @@ interface SeatCache {
   /** Serializes verification, because the verifier follows one attempt per seat. */
   queue: Promise<unknown>;
   usedAt: number;
+  lastResults: readonly AttemptResult[];
 }
 
 /** Verifies class attempts. Once an attempt has ended, its result is stored and is never computed again. */
@@ -42,8 +43,18 @@ export class Attempts {
   through(seat: Seat, state: DeskState): Promise<readonly AttemptResult[]> {
     const cache = this.cacheOf(seat);
     const results = cache.queue.then(() => this.collect(seat, state, cache));
-    cache.queue = results.catch(() => {});
+    cache.queue = results.then(
+      (value) => {
+        cache.lastResults = value;
+      },
+      () => {},
+    );
     return results;
+  }
+
+  /** The results of the last completed verification, without waiting for one that is in progress. */
+  lastKnown(seat: Seat): readonly AttemptResult[] {
+    return this.cacheOf(seat).lastResults;
   }
 
   /** Frees the memory of idle and deleted seats, and of levels that no remaining seat uses. */
@@ -70,6 +81,7 @@ export class Attempts {
       latest: null,
       queue: Promise.resolve(),
       usedAt: 0,
+      lastResults: [],
     };
     cache.usedAt = Date.now();
     this.seats.set(id, cache);

@@ -1,7 +1,8 @@
-import type { DeskOverview, PossibleFault, Seat } from '#classroom';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { AttemptResult, DeskOverview, PossibleFault, Seat } from '#classroom';
 import type { Attempts } from './attempts.ts';
-import type { Grade } from './judge/judge.ts';
 import type { JudgeProcess } from './judge/judge-process.ts';
+import type { Grade } from './judge/run-verifier.ts';
 import type { ClassStore, DeskState } from './store/class-store.ts';
 
 /** The instructor's view of a class. Every result comes from verification, never from a browser. */
@@ -9,7 +10,6 @@ export class Overview {
   private readonly store: ClassStore;
   private readonly judge: JudgeProcess;
   private readonly attempts: Attempts;
-  private readonly pending = new Map<string, Promise<readonly DeskOverview[]>>();
 
   constructor(store: ClassStore, judge: JudgeProcess, attempts: Attempts) {
     this.store = store;
@@ -17,12 +17,25 @@ export class Overview {
     this.attempts = attempts;
   }
 
-  /** Concurrent requests for the same class share one result. */
-  desks(classId: string): Promise<readonly DeskOverview[]> {
-    const pending =
-      this.pending.get(classId) ?? this.load(classId).finally(() => this.pending.delete(classId));
-    this.pending.set(classId, pending);
-    return pending;
+  /** With `maxWaitMs`, a run that takes longer to verify is returned with its previous results and `isVerifying`. */
+  async desks(classId: string, maxWaitMs?: number): Promise<readonly DeskOverview[]> {
+    const [seats, states, requested] = await Promise.all([
+      this.store.seatsOf(classId),
+      this.store.states(classId),
+      this.store.askedFor(classId),
+    ]);
+    const deadline = maxWaitMs === undefined ? [] : [sleep(maxWaitMs, null)];
+    const desks = seats.map(async (seat) => {
+      const state = states.get(seat.id);
+      const verified =
+        state === undefined ? [] : await Promise.race([this.attempts.through(seat, state), ...deadline]);
+      const desk = {
+        ...deskOf(seat, state, verified ?? this.attempts.lastKnown(seat)),
+        isAskedFor: requested.has(seat.id),
+      };
+      return verified === null ? { ...desk, isVerifying: true } : desk;
+    });
+    return Promise.all(desks);
   }
 
   /** The faults that could be injected on these seats, or on all seats if none are given. */
@@ -37,33 +50,26 @@ export class Overview {
     const result = (await this.attempts.through(seat, state)).at(-1);
     return result?.score ? { points: result.score.points, isOver: result.row?.outcome !== 'running' } : null;
   }
+}
 
-  private async load(classId: string): Promise<readonly DeskOverview[]> {
-    const [seats, states, requested] = await Promise.all([
-      this.store.seatsOf(classId),
-      this.store.states(classId),
-      this.store.askedFor(classId),
-    ]);
-    return Promise.all(seats.map((seat) => this.desk(seat, states.get(seat.id), requested.has(seat.id))));
-  }
-
-  private async desk(seat: Seat, state: DeskState | undefined, isAskedFor: boolean): Promise<DeskOverview> {
-    const attempts = state === undefined ? [] : await this.attempts.through(seat, state);
-    return {
-      id: seat.id,
-      name: seat.name,
-      seed: seat.seed,
-      isAskedFor,
-      heard: state?.heard ?? null,
-      acted: state?.acted ?? null,
-      hints: state?.hints ?? 0,
-      isHandRaised: state?.isHandRaised ?? false,
-      isLent: state?.isLent ?? false,
-      attempt: state?.attempt ?? 1,
-      have: state?.have ?? 0,
-      row: attempts.at(-1)?.row ?? null,
-      doubt: attempts.at(-1)?.doubt ?? null,
-      attempts,
-    };
-  }
+function deskOf(
+  seat: Seat,
+  state: DeskState | undefined,
+  attempts: readonly AttemptResult[],
+): Omit<DeskOverview, 'isAskedFor'> {
+  return {
+    id: seat.id,
+    name: seat.name,
+    seed: seat.seed,
+    heard: state?.heard ?? null,
+    acted: state?.acted ?? null,
+    hints: state?.hints ?? 0,
+    isHandRaised: state?.isHandRaised ?? false,
+    isLent: state?.isLent ?? false,
+    attempt: state?.attempt ?? 1,
+    have: state?.have ?? 0,
+    row: attempts.at(-1)?.row ?? null,
+    doubt: attempts.at(-1)?.doubt ?? null,
+    attempts,
+  };
 }

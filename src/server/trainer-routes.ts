@@ -22,6 +22,9 @@ export interface Levels {
   load(id: string): CompiledLevel | null;
 }
 
+/** The live overview waits only this long, so that one slow run does not freeze the whole table. */
+const LIVE_WAIT_MS = 400;
+
 /** A level with all of its texts. */
 const LONGEST_LEVEL = 2_000_000;
 
@@ -82,11 +85,18 @@ export function addClassRoutes(
     return {};
   });
 
-  app.get<ById>('/classes/:id/desks', async ({ params }) => {
-    const found = await store.classBy('id', params.id);
-    if (found === null) throw new Refusal(404, 'noClass');
-    return { class: found, desks: await overview.desks(found.id), clock: Date.now() };
-  });
+  app.get<ById & { readonly Querystring: { readonly live?: string } }>(
+    '/classes/:id/desks',
+    async ({ params, query }) => {
+      const found = await store.classBy('id', params.id);
+      if (found === null) throw new Refusal(404, 'noClass');
+      return {
+        class: found,
+        desks: await overview.desks(found.id, query.live === undefined ? undefined : LIVE_WAIT_MS),
+        clock: Date.now(),
+      };
+    },
+  );
 
   app.get<ById>('/classes/:id/orders', async ({ params }) => ({
     orders: await store.ordersAfter(params.id, 0),

@@ -22,4 +22,4 @@ export type * from './session-types.ts';
 export { findSpared, type SparedProgress, sparedIn } from './spared/find-spared.ts';
 export type * from './spared/spared-types.ts';
 export { tryMended } from './spared/try-mended.ts';
-export { pastOf, startWorld } from './start-world.ts';
+export { advanceSetup, pastOf, startWorld } from './start-world.ts';

@@ -30,28 +30,47 @@ export interface ScriptRun {
 
 /** Plays a script and then lets time pass until the run ends or until this instant in ms. */
 export function runOn(stage: Stage, script: readonly ScriptedCommand[], untilMs: number): ScriptRun {
+  return complete(runStepwise(stage, script, untilMs));
+}
+
+function complete<T>(work: Generator<void, T>): T {
+  for (;;) {
+    const step = work.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** Like `runOn`, but yields after each event, so that the caller can interleave other work. */
+export function* runStepwise(
+  stage: Stage,
+  script: readonly ScriptedCommand[],
+  untilMs: number,
+): Generator<void, ScriptRun> {
   const refused: RefusedStep[] = [];
   let given = 0;
   for (const [index, step] of script.entries()) {
-    if (!waitFor(stage, step, untilMs)) break;
+    if (!(yield* waitFor(stage, step, untilMs))) break;
     const command = withNames(stage.world(), step.command);
     const verdict = stage.submit(command);
     given = index + 1;
     if (!verdict.ok) refused.push({ step: index + 1, command, verdict });
   }
-  passUntil(stage, untilMs, () => false);
+  yield* advanceUntil(stage, untilMs, () => false);
   return { refused, given };
 }
 
 /** Waits for what the step waits for. False when the run ended or the time was up first. */
-function waitFor(stage: Stage, step: ScriptedCommand, untilMs: number): boolean {
+function* waitFor(stage: Stage, step: ScriptedCommand, untilMs: number): Generator<void, boolean> {
   if (step.untilFault !== undefined)
-    passUntil(stage, untilMs, () => hasStruck(stage.world(), `fault:${step.untilFault}`));
-  if (step.waitMs > 0) passUntil(stage, Math.min(untilMs, stage.world().now + step.waitMs), () => false);
+    yield* advanceUntil(stage, untilMs, () => hasStruck(stage.world(), `fault:${step.untilFault}`));
+  if (step.waitMs > 0)
+    yield* advanceUntil(stage, Math.min(untilMs, stage.world().now + step.waitMs), () => false);
   const { untilObjective } = step;
-  if (untilObjective !== null) passUntil(stage, untilMs, () => isMet(stage.world(), untilObjective));
+  if (untilObjective !== null)
+    yield* advanceUntil(stage, untilMs, () => isMet(stage.world(), untilObjective));
   const giveUp = Math.min(untilMs, stage.world().now + step.patienceMs);
-  if (!isAllowed(stage, step.command)) passUntil(stage, giveUp, () => isAllowed(stage, step.command));
+  if (!isAllowed(stage, step.command))
+    yield* advanceUntil(stage, giveUp, () => isAllowed(stage, step.command));
   const world = stage.world();
   return world.goal.outcome === 'running' && (world.now < untilMs || isAllowed(stage, step.command));
 }
@@ -70,9 +89,14 @@ function isAllowed(stage: Stage, template: Command): boolean {
 
 /** Goes from event to event until the condition holds, the run ends or the instant is reached; whether the condition holds then. */
 export function passUntil(stage: Stage, untilMs: number, done: () => boolean): boolean {
+  return complete(advanceUntil(stage, untilMs, done));
+}
+
+function* advanceUntil(stage: Stage, untilMs: number, done: () => boolean): Generator<void, boolean> {
   while (stage.world().goal.outcome === 'running' && stage.world().now < untilMs && !done()) {
     const next = stage.nextEventAt();
     stage.advanceTo(ms(next === null ? untilMs : Math.min(next, untilMs)));
+    yield;
   }
   return done();
 }

@@ -4,16 +4,39 @@ import type { CompiledLevel } from '#levels';
 import { dealLevel } from './deal-level.ts';
 import { once } from './once.ts';
 import { bareStage } from './play-script.ts';
-import { runOn, type ScriptRun } from './script-runner.ts';
+import { runStepwise, type ScriptRun } from './script-runner.ts';
 import type { Session } from './session-types.ts';
 
-/** Plays the past of a level up to instant 0: how its script went, and the world that came of it. */
-export const pastOf = once((of: CompiledLevel, seed): { readonly world: World; readonly run: ScriptRun } => {
-  const level = dealLevel(of, seed);
+interface Setup {
+  readonly world: World;
+  readonly run: ScriptRun;
+}
+
+const setupStepper = once((level: CompiledLevel, seed) => {
   const stage = bareStage(bareWorld(level.setup, seed, ms(-(level.past?.lengthMs ?? 0))));
-  const run = runOn(stage, level.past?.steps ?? [], 0);
-  return { world: stage.world(), run };
+  const steps = runStepwise(stage, level.past?.steps ?? [], 0);
+  let setup: Setup | null = null;
+  return (): Setup | null => {
+    if (setup !== null) return setup;
+    const { done, value } = steps.next();
+    if (!done) return null;
+    invariant(value !== undefined, 'the setup steps of this level have already thrown an error');
+    setup = { world: stage.world(), run: value };
+    return setup;
+  };
 });
+
+/** Simulates one more event of a level's setup steps. Returns null until they are complete; the result is then cached. */
+export const advanceSetup = (level: CompiledLevel, seed: number): Setup | null =>
+  setupStepper(dealLevel(level, seed), seed)();
+
+/** Plays a level's setup steps up to time 0. */
+export function pastOf(level: CompiledLevel, seed: number): Setup {
+  for (;;) {
+    const setup = advanceSetup(level, seed);
+    if (setup !== null) return setup;
+  }
+}
 
 /**
  * The world at instant 0 of a level. What was built before the trainee came was built by commands, at instants before 0.

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -6,10 +6,10 @@ import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import type { ClassRecord } from '#classroom';
 import type { HeldOverview, HeldResult } from '#exam';
 import { readStock } from '../../src/cli/items/read-stock.ts';
-import { runCli } from '../../src/cli/run.ts';
 import { levelCalled } from '../levels/support.ts';
 import { launch, newPage, pageProblems } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
+import { evidenceVerdict } from '../support/class/evidence-verdict.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { solvedLab } from '../support/class/solution.ts';
 import { Trainer } from '../support/class/trainer.ts';
@@ -76,14 +76,6 @@ async function takeExam(pin: string, index: number): Promise<Candidate> {
   return candidate;
 }
 
-async function verdictOn({ evidence }: HeldResult): Promise<string> {
-  const lines: string[] = [];
-  const output = { line: (line: string) => lines.push(line), error: (line: string) => lines.push(line) };
-  writeFileSync(join(folder, 'exam.json'), JSON.stringify(evidence));
-  const code = await runCli(['evidence', join(folder, 'exam.json'), '--key', server.url], output);
-  return `${code} ${lines.join('\n')}`;
-}
-
 it('ten take an exam: one in a tab that is killed, one with extra time, and a question is withdrawn after an appeal', async () => {
   const line = trainer();
   await line.logOn(server.password);
@@ -147,7 +139,9 @@ it('ten take an exam: one in a tab that is killed, one with extra time, and a qu
   const after = await Promise.all(eight.map((one) => one.result()));
   for (const [index, { evidence }] of after.entries())
     expect(evidence.result.points).toBeGreaterThan(before[index]?.evidence.result.points ?? 1000);
-  expect(await verdictOn(after[0] ?? expect.fail())).toMatch(/^0 [\s\S]*by the key that you have named/);
+  expect(await evidenceVerdict(after[0]?.evidence, server.url)).toMatch(
+    /^0 [\s\S]*by the key that you have named/,
+  );
   await check.reload();
   await check.getByText('Changed: the exam was marked anew').waitFor();
   expect(await lookAt(check, 'certificate')).toEqual([]);

@@ -3,6 +3,7 @@ import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { replayEarlierRules } from '#released';
 import { type RecordedRun, segmentsOf } from '#session';
+import { prepareSetup } from './setup-scheduler.ts';
 
 export type Verification =
   | { readonly follower: Follower; readonly doubt: null }
@@ -25,6 +26,7 @@ export async function followRun(
 ): Promise<Verification> {
   if (segmentsOf(run).some((segment) => segment.simVersion < oldestRules))
     return { follower: null, doubt: UNSUPPORTED_RULES };
+  if (segmentsOf(run)[0]?.simVersion === simVersion) await prepareSetup(level, seed);
   const started = await replayEarlierRules(level, seed, run);
   if (!started.ok) return { follower: null, doubt: started.error };
   // A hash made under earlier rules has just been checked by the engine for those rules.

@@ -43,7 +43,8 @@ export class JudgeProcess {
   }
 
   private begin(): ChildProcess {
-    const child = fork(this.file);
+    // By default, V8 lets the heap grow to four times its live size before it collects garbage.
+    const child = fork(this.file, { execArgv: [...process.execArgv, '--heap-growing-percent=50'] });
     this.child = child;
     child.on('message', (message) => {
       const { id, value, problem } = message as { id: number; value?: never; problem?: string };

@@ -1,5 +1,5 @@
-import { RunVerifier } from './judge.ts';
 import { answer, type Question } from './questions.ts';
+import { RunVerifier } from './run-verifier.ts';
 
 const verifier = new RunVerifier();
 

@@ -1,7 +1,7 @@
 import type { RoomRun } from '#exam';
 import type { CompiledLevel } from '#levels';
-import type { LogUpdate, RunVerifier } from './judge.ts';
 import { liveRoom } from './live-room.ts';
+import type { LogUpdate, RunVerifier } from './run-verifier.ts';
 
 /** A request to the verifier process. */
 export type Question =

@@ -1,4 +1,4 @@
-import type { Grade } from '../judge/judge.ts';
+import type { Grade } from '../judge/run-verifier.ts';
 
 /** A result as a platform gets it: from 0 to 100. */
 export interface Score {

@@ -22,16 +22,16 @@ const POLL_MS = 1000;
 const usageProbe = (folder: string): string =>
   `data:text/javascript,${encodeURIComponent(`import { appendFileSync } from 'node:fs';
     const file = ${JSON.stringify(folder)} + '/' + process.pid + '.usage';
-    setInterval(() => appendFileSync(file, JSON.stringify(process.resourceUsage()) + '\\n'), 500).unref();`)}`;
+    const sample = () => ({ ...process.cpuUsage(), rss: process.memoryUsage.rss() });
+    setInterval(() => appendFileSync(file, JSON.stringify(sample()) + '\\n'), 500).unref();`)}`;
 
 function usageIn(folder: string) {
   const total = { cpuMs: 0, peakMb: 0 };
   for (const name of readdirSync(folder).filter((file) => file.endsWith('.usage'))) {
-    const usage = JSON.parse(
-      readFileSync(join(folder, name), 'utf8').split('\n').at(-2) ?? '',
-    ) as NodeJS.ResourceUsage;
-    total.cpuMs += (usage.userCPUTime + usage.systemCPUTime) / 1000;
-    total.peakMb += (usage.maxRSS * 1024) / 1e6;
+    const lines = readFileSync(join(folder, name), 'utf8').split('\n').slice(0, -1);
+    const samples = lines.map((line) => JSON.parse(line) as NodeJS.CpuUsage & { rss: number });
+    total.cpuMs += Math.max(...samples.map(({ user, system }) => user + system)) / 1000;
+    total.peakMb += Math.max(...samples.map(({ rss }) => rss)) / 1e6;
   }
   return total;
 }
@@ -45,8 +45,8 @@ async function prepareClass(url: string, trainer: Trainer, levelId: string, size
     const { seat, level } = await new Trainer(url).takeToken(token).ask<StoredSeat>('GET', 'seat');
     trainees.set(seat.id, new RecordedTrainee(token, recordMessages(level, seat.seed, MAX_SECONDS)));
   }
-  const poll = async () => {
-    const desks = await trainer.desks(id);
+  const poll = async (query?: '?live') => {
+    const desks = await trainer.desks(id, query);
     for (const desk of desks)
       if (desk.row !== null && desk.doubt === null) trainees.get(desk.id)?.markVerified(desk.row.now);
     return desks;
@@ -56,7 +56,7 @@ async function prepareClass(url: string, trainer: Trainer, levelId: string, size
     const done = Promise.all(
       all.map((trainee, index) => sleep((index * RAMP_UP_MS) / size).then(() => trainee.play(url))),
     );
-    while ((await Promise.race([done, sleep(POLL_MS)])) === undefined) await poll();
+    while ((await Promise.race([done, sleep(POLL_MS)])) === undefined) await poll('?live');
     return { trainees: all, desks: await poll() };
   };
 }

@@ -73,9 +73,10 @@ export class Trainer {
     return (await this.ask<{ orders: readonly Order[] }>('GET', `trainer/classes/${classId}/orders`)).orders;
   }
 
-  async desks(classId: string): Promise<readonly DeskOverview[]> {
-    return (await this.ask<{ desks: readonly DeskOverview[] }>('GET', `trainer/classes/${classId}/desks`))
-      .desks;
+  async desks(classId: string, query: '' | '?live' = ''): Promise<readonly DeskOverview[]> {
+    return (
+      await this.ask<{ desks: readonly DeskOverview[] }>('GET', `trainer/classes/${classId}/desks${query}`)
+    ).desks;
   }
 }
 

@@ -102,3 +102,20 @@ it('logs a failed write, and stores the entries when the browser resends them', 
   expect(server.log.join()).toMatch(/"level":"error".*disk full.*Progress could not be saved/);
   expect(await attempts()).toMatchObject([{ doubt: null, row: { now: 1000 } }]);
 });
+
+it('the live overview does not wait for a slow verification, but the complete one does', async () => {
+  const { id, client, attempts } = await takeSeat();
+  client.work(1000);
+  await until(() => client.isAllKept(), 'the log');
+  let release = () => {};
+  const slow = vi.spyOn(server.store, 'pastStates').mockReturnValueOnce(
+    new Promise((resolve) => {
+      release = () => resolve([]);
+    }),
+  );
+  onTestFinished(() => slow.mockRestore());
+  const complete = attempts();
+  expect(await server.trainer.desks(id, '?live')).toMatchObject([{ isVerifying: true, row: null }]);
+  release();
+  expect(await complete).toMatchObject([{ doubt: null, row: { now: 1000 } }]);
+});

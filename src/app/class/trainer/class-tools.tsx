@@ -126,11 +126,17 @@ function Views({ now }: { readonly now: ClassNow }) {
       {t(`desk.${view}`)}
     </a>
   );
+  const ask = useTrainerLink();
+  // The live table may still be waiting for a verification. It is exported only if the server cannot be reached.
+  const exportResults = async () => {
+    const complete = await ask<ClassNow>('GET', `classes/${now.class.id}/desks`);
+    downloadResults(complete.ok ? complete.value : now, t);
+  };
   return (
     <span className="class-tools-end">
       {link('debrief')}
       {link('projector')}
-      <button type="button" className="app-button" data-kind="quiet" onClick={() => downloadResults(now, t)}>
+      <button type="button" className="app-button" data-kind="quiet" onClick={() => void exportResults()}>
         {t('desk.csv')}
       </button>
     </span>

@@ -14,6 +14,7 @@ const toneOf: Readonly<Record<Need, Tone>> = {
   offline: 'warning',
   idle: 'warning',
   fine: 'good',
+  verifying: 'neutral',
   new: 'neutral',
   won: 'good',
   lost: 'neutral',

@@ -2,7 +2,7 @@ import type { AttemptResult, DeskOverview } from '#classroom';
 
 /** Why a trainer should look at a desk, the most urgent first. */
 export const needs = [
-  ...(['hand', 'doubt', 'outage', 'offline', 'idle', 'fine', 'new', 'won', 'lost'] as const),
+  ...(['hand', 'doubt', 'outage', 'offline', 'idle', 'fine', 'verifying', 'new', 'won', 'lost'] as const),
 ] as const;
 export type Need = (typeof needs)[number];
 
@@ -15,6 +15,7 @@ const IDLE_MS = 5 * 60_000;
 export function needOf(desk: DeskOverview, clock: number): Need {
   if (desk.isHandRaised) return 'hand';
   if (desk.doubt !== null) return 'doubt';
+  if (desk.row === null && desk.isVerifying) return 'verifying';
   if (desk.row === null || desk.heard === null) return 'new';
   if (desk.row.outcome !== 'running') return desk.row.outcome;
   if (desk.row.withoutMail > 0) return 'outage';

@@ -32,7 +32,7 @@ export function useClass(
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isWanted = true;
     const look = async () => {
-      const answer = await ask<ClassNow>('GET', `classes/${classId}/desks`);
+      const answer = await ask<ClassNow>('GET', `classes/${classId}/desks${isLive ? '?live' : ''}`);
       if (!isWanted) return;
       if (answer.ok) setNow(answer.value);
       setProblem(answer.ok ? null : answer.error);
