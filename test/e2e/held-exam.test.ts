@@ -10,6 +10,7 @@ import { levelCalled } from '../levels/support.ts';
 import { launch, newPage, pageProblems } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { evidenceVerdict } from '../support/class/evidence-verdict.ts';
+import { signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { solvedLab } from '../support/class/solution.ts';
 import { Trainer } from '../support/class/trainer.ts';
@@ -79,11 +80,7 @@ async function takeExam(pin: string, index: number): Promise<Candidate> {
 it('ten take an exam: one in a tab that is killed, one with extra time, and a question is withdrawn after an appeal', async () => {
   const line = trainer();
   await line.logOn(server.password);
-  const desk = await newPage(browser);
-  await desk.goto(`${server.url}/#/trainer`);
-  await desk.getByLabel('Password').fill(server.password);
-  await desk.keyboard.press('Enter');
-  await button(desk, 'Make the sitting').waitFor();
+  const desk = await signInAsInstructor(browser, server);
   const now = Date.now();
   const { id, pin } = await line.ask<ClassRecord>('POST', 'trainer/exams', {
     ...{ title: 'June', examId: 'availability', password: '', draw: 'same', keptDays: 365 },

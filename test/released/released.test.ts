@@ -1,40 +1,12 @@
-import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { currentRules, type Rules } from '#domain';
-import type { CompiledLevel } from '#levels';
-import { openAnySave } from '#released';
-import { FIRST_RECORDED_RULES, openSave, type SaveFile, type Session } from '#session';
+import { currentRules } from '#domain';
+import { FIRST_RECORDED_RULES, openSave, type SaveFile } from '#session';
 import { loadArchivedEngine } from '../../src/released/archives.ts';
-import { levelCalled } from '../levels/support.ts';
-import { readFixture } from './fixtures.ts';
-import { playRest, savedLevels } from './saved-runs.ts';
-
-const releases = readdirSync(import.meta.dirname).filter((name) => /^\d+$/.test(name));
-
-/** A release to come: its rules are other ones, so that no log of today means anything to it. */
-const nextRules: Rules = {
-  version: currentRules.version + 1,
-  migrations: { ...currentRules.migrations, [currentRules.version]: (world) => world },
-};
-
-const read = (release: string, name: string): string => readFixture(`${release}/${name}.json`).toString();
-
-async function opened(json: unknown, rules?: Rules): Promise<Session> {
-  const session = await openAnySave(json, (id): CompiledLevel => levelCalled(id), rules);
-  if (!session.ok) throw new Error(JSON.stringify(session.error));
-  return session.value;
-}
+import { nextRules, opened, playRest, read, releases, savedLevels } from './saved-runs.ts';
 
 describe.each(releases)('what was saved under rules %s', (release) => {
   it.each(savedLevels(release))('%s goes on and is won', async (id) => {
     const session = await opened(read(release, `${id}.middle`));
-    playRest(session, release, id);
-    expect(session.report()).toMatchObject({ outcome: 'won' });
-  });
-
-  it.each(savedLevels(release))('%s goes on and is won when a rule has changed', async (id) => {
-    const session = await opened(read(release, `${id}.middle`), nextRules);
-    expect(session.base).toMatchObject({ rules: Number(release), world: { simVersion: nextRules.version } });
     playRest(session, release, id);
     expect(session.report()).toMatchObject({ outcome: 'won' });
   });
@@ -46,12 +18,6 @@ describe.each(releases)('what was saved under rules %s', (release) => {
     expect(later.report()).toEqual(today.report());
     expect(later.frame().world.events).toEqual(today.frame().world.events);
   });
-});
-
-it.each(savedLevels('10'))('the archived engine reproduces the released result of %s', async (id) => {
-  const save = JSON.parse(read('10', `${id}.end`)) as SaveFile;
-  const replayed = (await loadArchivedEngine(save.simVersion))?.openSave(save, () => null);
-  expect(replayed?.ok && replayed.value.report()).toEqual(save.report);
 });
 
 it('every earlier rules version that a server may have stored has an archived engine', async () => {

@@ -1,7 +1,27 @@
 import { existsSync, readdirSync } from 'node:fs';
+import { currentRules, type Rules } from '#domain';
 import { compileSteps, LevelErrors, scriptSchema } from '#levels';
+import { openAnySave } from '#released';
 import { runScript, type Session } from '#session';
-import { jsonFixture } from './fixtures.ts';
+import { levelCalled } from '../levels/support.ts';
+import { jsonFixture, readFixture } from './fixtures.ts';
+
+export const releases = readdirSync(import.meta.dirname).filter((name) => /^\d+$/.test(name));
+
+/** The next rules version, which forces every save to migrate. */
+export const nextRules: Rules = {
+  version: currentRules.version + 1,
+  migrations: { ...currentRules.migrations, [currentRules.version]: (world) => world },
+};
+
+export const read = (release: string, name: string): string =>
+  readFixture(`${release}/${name}.json`).toString();
+
+export async function opened(json: unknown, rules?: Rules): Promise<Session> {
+  const session = await openAnySave(json, levelCalled, rules);
+  if (!session.ok) throw new Error(JSON.stringify(session.error));
+  return session.value;
+}
 
 export const savedLevels = (release: string): readonly string[] =>
   readdirSync(`${import.meta.dirname}/${release}`).flatMap(

@@ -6,18 +6,15 @@ import { downloadJson } from '../shell/download.ts';
 import { useCoach } from './coach-switch.tsx';
 import { OpenHandbook } from './room-handbook.tsx';
 
-/** The ways out of the room, and what can be done with the run as a whole. */
-export function GameMenu({
-  game,
-  onHelp,
-  onBriefing,
-  onRestart,
-}: {
+interface GameMenuProps {
   readonly game: Game;
   readonly onHelp: () => void;
   readonly onBriefing: () => void;
   readonly onRestart: () => void;
-}) {
+}
+
+/** The ways out of the room, and what can be done with the run as a whole. */
+export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
   const { t } = useTranslation(['app', 'room', 'coach']);
   const coach = useCoach(game);
   const openHandbook = use(OpenHandbook);

@@ -16,7 +16,7 @@ const TEACHER = [`${ROLE}membership#Instructor`];
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const DAY_MS = 86_400_000;
 
-/** The LTI routes on a controlled clock. Grades are set directly; `lti.test.ts` covers grading from real logs. */
+/** The LTI routes on a controlled clock. Grades are set directly; `lti.slow.test.ts` covers grading from real logs. */
 async function setUp(product: Product = 'moodle') {
   vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'] });
   const polls = vi.spyOn(GradeReturn.prototype as unknown as { look(): Promise<void> }, 'look');
