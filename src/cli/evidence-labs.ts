@@ -58,5 +58,5 @@ function playedLevel(save: SaveFile, folder: string | undefined) {
   const current = loadLevel(
     isBuiltIn ? save.levelId : (customLevelFolders(folder).get(save.levelId) ?? save.levelId),
   );
-  return findPlayedLevel(current.ok ? current.value : null, save);
+  return findPlayedLevel(current.ok ? current.value : null, save, recordRun(save));
 }

@@ -1,6 +1,8 @@
+import { simVersion } from '#domain';
 import type { Stock } from '#exam';
+import { canonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { dealLevel } from '#session';
+import { dealLevel, type RecordedRun, type SaveFile, segmentsOf } from '#session';
 import type { ArchivedEngine } from './archive-types.ts';
 
 /** Archived releases, newest first. Each part is a separate module that is loaded on first use. */
@@ -13,24 +15,38 @@ const archives = [
   },
 ];
 
-export async function loadArchivedEngine(simVersion: number): Promise<ArchivedEngine | null> {
-  const archive = archives.find((one) => one.simVersion === simVersion);
+export async function loadArchivedEngine(rules: number): Promise<ArchivedEngine | null> {
+  const archive = archives.find((one) => one.simVersion === rules);
   return archive === undefined ? null : (await archive.engine()).engine;
 }
 
-/** Finds the version of a level that a run was played on: `current` if it matches, otherwise a released one. */
+interface PlayedLevel extends Pick<SaveFile, 'levelId' | 'levelHash' | 'seed'> {
+  /** The level as the run stored it, if it did. Its solution must match too, because the solution affects the medal. */
+  readonly level?: CompiledLevel;
+}
+
+/** Finds the version of a level that a run started on: `current`, or one that was released with the run's first rules. */
 export async function findPlayedLevel(
   current: CompiledLevel | null,
-  run: { readonly levelId: string; readonly levelHash: string; readonly seed: number },
+  played: PlayedLevel,
+  run: RecordedRun,
 ): Promise<CompiledLevel | null> {
-  const matches = (level: CompiledLevel) =>
-    level.id === run.levelId && dealLevel(level, run.seed).hash === run.levelHash;
-  if (current !== null && matches(current)) return current;
-  for (const archive of archives) {
+  const matches = (level: CompiledLevel) => {
+    const { id, hash, reference } = dealLevel(level, played.seed);
+    return (
+      id === played.levelId &&
+      hash === played.levelHash &&
+      canonical(reference) === canonical(played.level?.reference ?? reference)
+    );
+  };
+  const rules = segmentsOf(run)[0]?.simVersion;
+  const fallback = current !== null && matches(current) ? current : null;
+  if (fallback !== null && rules === simVersion) return fallback;
+  for (const archive of archives.filter((one) => one.simVersion === rules)) {
     const level = (await archive.levels()).levels.find(matches);
     if (level !== undefined) return level;
   }
-  return null;
+  return fallback;
 }
 
 /** Finds the newest released question bank that satisfies a condition. */

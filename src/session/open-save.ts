@@ -8,7 +8,7 @@ import {
   type Rules,
   type World,
 } from '#domain';
-import { err, hashOf, ms, ok, type Result } from '#kernel';
+import { canonical, err, hashOf, ms, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { continueSession, restoreSession } from './create-session.ts';
 import { dealLevel } from './deal-level.ts';
@@ -44,11 +44,19 @@ export function openSave(
   if (save.level.id !== save.levelId) return fail('level', 'levelId', save.levelId);
   if (save.level.hash !== save.levelHash) return fail('levelChanged', 'levelHash', save.levelHash);
   // A level that is the same by now may have better texts; one that was changed is played on as it was.
-  const level = known?.hash === save.levelHash ? known : { ...known, ...save.level };
+  const level =
+    known?.hash === save.levelHash ? withSavedSolution(known, save.level) : { ...known, ...save.level };
   if (save.simVersion !== rules.version) return movedOn(save, level, rules);
   // A run that finished under earlier rules keeps the report that those rules produced.
   const finishedEarlier = save.base !== null && save.base.world.goal?.outcome !== 'running';
   return relived(save, level, { ...save, report: finishedEarlier ? save.report : null });
+}
+
+/** The solution is not part of the level hash, but it sets the loss that medals are measured against. */
+function withSavedSolution(current: CompiledLevel, { reference }: CompiledLevel): CompiledLevel {
+  // Runs from the editor and from hosted exams may have been saved without a solution.
+  const isDifferent = reference?.length > 0 && canonical(reference) !== canonical(current.reference);
+  return isDifferent ? { ...current, reference } : current;
 }
 
 function openFirst(save: FirstSaveFile, level: CompiledLevel | null, rules: Rules): Opened {

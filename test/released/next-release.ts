@@ -24,8 +24,9 @@ export class NextRelease {
       cpSync(name, join(this.folder, name), { recursive: true });
     symlinkSync(resolve('node_modules'), join(this.folder, 'node_modules'), 'junction');
     this.changeRules();
-    // Every level gets a new hash.
-    for (const id of readdirSync('levels').filter((name) => /^\d/.test(name)))
+    // Every level loses its solution, which does not change its hash. Even-numbered levels get a new hash too.
+    this.edit('src/levels/compile-level.ts', (text) => text.replace(/^ {4}reference,/m, 'reference: [],'));
+    for (const id of readdirSync('levels').filter((name) => /^\d[02468]/.test(name)))
       this.edit(`levels/${id}/level.yaml`, (text) =>
         text.replace(/^deadline: (\d+)/m, (_, n) => `deadline: ${Number(n) + 1}`),
       );

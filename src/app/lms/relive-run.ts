@@ -10,7 +10,7 @@ export async function reliveRun(short: ShortRun): Promise<SaveFile | null> {
   const run = recordedRunOf(short);
   if (!run.entries.every(({ actor, command }) => mayGive(actor, command.type))) return null;
   const current = await loadLevel(levelId).catch(() => null);
-  const level = await findPlayedLevel(current, { levelId, levelHash, seed });
+  const level = await findPlayedLevel(current, { levelId, levelHash, seed }, run);
   if (level === null) return null;
   const replayed = await replayRun(level, seed, run);
   if (!replayed.ok) return null;

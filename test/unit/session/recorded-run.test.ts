@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { currentRules, simVersion } from '#domain';
 import { ms } from '#kernel';
-import { replayRun } from '#released';
-import { createSession, openSave, recordRun, truncateRun } from '#session';
+import { findPlayedLevel, replayRun } from '#released';
+import { createSession, openSave, recordRun, type SaveFile, truncateRun } from '#session';
 import { levelCalled } from '../../levels/support.ts';
+import { jsonFixture } from '../../released/fixtures.ts';
 
 const level = levelCalled('06-somebody-elses-cluster');
 
@@ -42,4 +43,12 @@ it('a record cannot hide entries in a segment that would not be replayed', async
   expect(await replayRun(level, 1, { ...run, earlier, hash: null })).toMatchObject({
     error: { why: 'rules' },
   });
+});
+
+it("a run keeps its medal when only the level's solution has changed", async () => {
+  const save = jsonFixture<SaveFile>(`10/${level.id}.end.json`);
+  const edited = { ...save.level, reference: [] };
+  const opened = openSave(save, () => edited);
+  expect(opened.ok && opened.value.report().medal).toBe('gold');
+  expect((await findPlayedLevel(edited, save, recordRun(save)))?.reference).toEqual(save.level.reference);
 });
