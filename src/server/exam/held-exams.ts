@@ -132,6 +132,10 @@ export class HeldExams {
     const { isOver: isLate } = this.standing(candidate, settings, exam, before);
     const newer = news.from > acts.length ? [] : news.acts.slice(acts.length - news.from);
     const open = await this.openRooms(seat.classId, candidate, acts);
+    // A reloaded page resends its runs. One that has not changed is not a late submission.
+    const stored = isLate && Object.keys(news.rooms).length > 0 ? await this.store.runs(seat.id) : [];
+    const isNew = (room: string, { hash }: RoomRun) =>
+      !stored.some((one) => one.room === room && one.run.hash === hash);
     await this.store.add(
       { classId: seat.classId, seat: seat.id },
       {
@@ -139,7 +143,7 @@ export class HeldExams {
         acts: newer,
         rooms: Object.fromEntries(
           Object.entries(news.rooms)
-            .filter(([room]) => open.includes(room))
+            .filter(([room, run]) => open.includes(room) && isNew(room, run))
             .map(([room, run]) => [room, { simVersion, ...run }]),
         ),
       },

@@ -37,6 +37,12 @@ const SYNC_TIMEOUT_MS = 8000;
 
 type Answer = HeldSeat<CompiledLevel>;
 
+interface StoredExam {
+  readonly record: Shared<HeldRecord>;
+  readonly paper: SentPaper | null;
+  readonly runs: ReadonlyMap<string, RoomRun>;
+}
+
 /**
  * An exam that the class server holds, at a candidate's. All that is done is kept here first and then sent, again and again until
  * it has arrived: nobody waits for a line.
@@ -53,24 +59,22 @@ export class HeldExam {
   private readonly timer: ReturnType<typeof setInterval>;
   private base: { readonly clock: number; readonly at: number };
   /** Runs of rooms that have not arrived. */
-  private readonly waiting = new Map<string, RoomRun>();
+  private waiting: Map<string, RoomRun>;
   /** The newest run of each room. */
-  private readonly runs = new Map<string, RoomRun>();
+  private readonly runs: Map<string, RoomRun>;
   private toldAt = 0;
   private telling: Promise<void> | null = null;
   private acting: Promise<void> | null = null;
 
-  constructor(
-    services: Services,
-    pin: string,
-    { record, paper }: { readonly record: Shared<HeldRecord>; readonly paper: SentPaper | null },
-    onOver: () => void,
-  ) {
+  constructor(services: Services, pin: string, { record, paper, runs }: StoredExam, onOver: () => void) {
     this.services = services;
     this.pin = pin;
     this.record = record;
     this.paper = createStore(paper);
     this.onOver = onOver;
+    this.runs = new Map(runs);
+    // The server ignores a run that arrives after the act that ends its lab, so all of them go with the first sync.
+    this.waiting = new Map(runs);
     this.base = { clock: Date.now() + record.get().aheadMs, at: performance.now() };
     this.clock = createStore(this.base.clock);
     this.timer = setInterval(() => this.look(), LOOK_EVERY_MS);
@@ -209,6 +213,8 @@ export class HeldExam {
     const answer = await this.ask<HeldNow>('POST', 'exam/news', news);
     if (!answer.ok) return false;
     for (const [id, run] of Object.entries(rooms)) if (this.waiting.get(id) === run) this.waiting.delete(id);
+    // The server has lost data, for example by being restored from a backup.
+    if (answer.value.kept < now.kept) this.waiting = new Map(this.runs);
     await this.takeNow(answer.value);
     return true;
   }
@@ -255,7 +261,13 @@ export async function openHeld(
     );
   }
   const record = shared as Shared<HeldRecord>;
-  const held = new HeldExam(services, pin, { record, paper: await readPaper(keeper, pin) }, onOver);
+  const paper = await readPaper(keeper, pin);
+  const runs = new Map<string, RoomRun>();
+  for (const { id } of paper?.levels ?? []) {
+    const stored = (await keeper.read(roomKey(pin, id))) as RunRecord | undefined;
+    if (stored !== undefined) runs.set(id, recordRun(stored.save as SaveFile));
+  }
+  const held = new HeldExam(services, pin, { record, paper, runs }, onOver);
   if (answer.ok) {
     await held.takeSeat(answer.value);
     await takeRooms(services, pin, answer.value, held);
@@ -263,7 +275,7 @@ export async function openHeld(
   return ok(held);
 }
 
-/** Goes on in the rooms that were played at another computer, and sends again what a killed page may not have sent. */
+/** Downloads the labs that were played on a different computer. */
 async function takeRooms(
   { keeper }: Services,
   pin: string,
@@ -273,11 +285,10 @@ async function takeRooms(
   for (const task of paper?.sitting.tasks ?? []) {
     if (task.kind !== 'room') continue;
     const [level, run] = [paper?.levels.find(({ id }) => id === task.id), rooms[task.id]];
-    if (run !== undefined) held.noteRun(task.id, run);
     const key = roomKey(pin, task.id);
     const own = await keeper.read(key);
-    if (own !== undefined) held.keepRun(own as RunRecord);
     if (own !== undefined || level === undefined || run === undefined) continue;
+    held.noteRun(task.id, run);
     const { runFrom } = await import('./run-from.ts');
     const restored = await runFrom(level, task.seed, run);
     if (restored !== null) await keeper.write(key, restored);

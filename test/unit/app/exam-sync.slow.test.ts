@@ -1,0 +1,88 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { createSession } from '#session';
+import { type HeldExam, openHeld } from '../../../src/app/exam/held/held-exam.ts';
+import { roomKey } from '../../../src/app/exam/held/held-record.ts';
+import type { Services } from '../../../src/app/services.ts';
+import { memoryKeeper } from '../../../src/app/store/keeper.ts';
+import { levelCalled } from '../../levels/support.ts';
+import { play, solutionOf } from '../../support/class/solution.ts';
+import { startTestServer } from '../../support/class/test-server.ts';
+
+const POLL = { timeout: 30_000 };
+
+async function startExam() {
+  const server = await startTestServer();
+  const { pin } = await server.trainer.makeSitting({ examId: 'exchange-clusters' });
+  const { token } = await server.trainer.ask<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
+  await server.store.database.all('update exam_seats set seed = 7');
+  const network = { isOnline: true };
+  const realFetch = fetch;
+  vi.stubGlobal('fetch', (path: string, init: RequestInit) =>
+    network.isOnline ? realFetch(new URL(path, server.url), init) : Promise.reject(new TypeError('Offline')),
+  );
+  onTestFinished(async () => {
+    vi.unstubAllGlobals();
+    await server.close();
+  });
+  const keeper = memoryKeeper();
+  const open = async () => {
+    const opened = await openHeld({ keeper } as Services, pin, token, () => {});
+    const page = opened.ok ? opened.value : expect.fail();
+    onTestFinished(() => page.close());
+    return page;
+  };
+  const exam = await open();
+  await exam.begin();
+  const solveLabs = async () => {
+    for (const [index, task] of (exam.sitting()?.tasks ?? []).entries()) {
+      if (task.kind !== 'room') continue;
+      const level = levelCalled(task.id);
+      const save = play(createSession({ level, seed: task.seed }), solutionOf(level, task.seed)).save();
+      const run = {
+        version: 1,
+        levelId: task.id,
+        save,
+        outcome: 'won',
+        hints: {},
+        joined: [],
+        updatedAt: 1,
+      } as const;
+      await keeper.write(roomKey(pin, task.id), run);
+      exam.keepRun(run);
+      for (const act of [{ act: 'goTo', task: index }, { act: 'beginRoom' }, { act: 'endRoom' }] as const)
+        exam.act(act);
+    }
+    exam.act({ act: 'finish' });
+    await expect.poll(() => exam.sitting()?.finishedAt, POLL).not.toBeNull();
+  };
+  return { server, network, exam, open, solveLabs };
+}
+
+async function labGrades(exam: HeldExam) {
+  const result = await exam.result();
+  return result.ok ? Object.values(result.value.evidence.result.rooms) : result.error.code;
+}
+
+it.each(['online', 'offline'])(
+  'labs that were finished offline count after the page is reloaded %s',
+  async (when) => {
+    const { network, exam, open, solveLabs } = await startExam();
+    network.isOnline = false;
+    await solveLabs();
+    exam.close();
+    network.isOnline = when === 'online';
+    const reloaded = await open();
+    network.isOnline = true;
+    await expect.poll(() => labGrades(reloaded), POLL).toEqual([100, 100]);
+  },
+);
+
+it('finished labs are resent to a server that was restored from an earlier backup', async () => {
+  const { server, exam, solveLabs } = await startExam();
+  await solveLabs();
+  await expect.poll(() => exam.record.get().now.isOver, POLL).toBe(true);
+  await server.store.database.together(
+    ['exam_acts', 'exam_runs'].map((table) => ({ text: `delete from ${table}`, values: [] })),
+  );
+  await expect.poll(() => labGrades(exam), POLL).toEqual([100, 100]);
+});
