@@ -111,7 +111,10 @@ export function addClassRoutes(
       if (planned?.n !== withdraw || planned.at === null) throw new Refusal(400, 'malformed', 'withdraw');
     }
     const n = await store.addOrder(params.id, order, Date.now());
-    await store.database.tell(`orders ${params.id}`);
+    // The order is stored and will be delivered anyway. Reporting an error would make the instructor repeat it.
+    await store.database
+      .tell(`orders ${params.id}`)
+      .catch((error: unknown) => app.log.warn({ err: error }, 'An order will be delivered late'));
     return { n };
   });
 

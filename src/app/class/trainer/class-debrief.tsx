@@ -19,6 +19,7 @@ export function ClassDebrief({ now }: { readonly now: ClassNow }) {
   const [beside, setBeside] = useState<readonly string[]>([]);
   // A look back is taken at one moment: what desks do meanwhile is for the next one.
   const [desks] = useState(() => now.desks.filter(({ row, doubt }) => row !== null && doubt === null));
+  const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
   const runs = useSeatRuns(desks.map(({ id }) => id));
   const endMs = Math.max(1, ...runs.map(({ endMs: end }) => end));
   const shown = isRanked ? runs.toSorted((a, b) => a.lostUserMs - b.lostUserMs) : runs;
@@ -37,6 +38,7 @@ export function ClassDebrief({ now }: { readonly now: ClassNow }) {
           </a>
         </header>
         {desks.length === 0 && <p>{t('debrief.nobody')}</p>}
+        {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
         {runs.length < desks.length && (
           <p role="status">{t('debrief.reading', { done: runs.length, all: desks.length })}</p>
         )}
