@@ -55,7 +55,12 @@ export class ObeyingSession implements Timed {
   private next(): Deed | null {
     if (this.hasEnded()) return null;
     const orders = this.orders();
-    if (this.known?.orders !== orders) this.known = { orders, deeds: deedsIn(orders) };
+    if (this.known?.orders !== orders) {
+      this.known = { orders, deeds: deedsIn(orders) };
+      // A browser that takes over a seat has the log before it has the orders that the log contains.
+      const logged = fullLog(this.session).filter(({ actor }) => actor === 'instructor').length;
+      if (this.given?.size !== logged) this.given = null;
+    }
     const { deeds } = this.known;
     this.given ??= givenIn(fullLog(this.session), deeds);
     const { given } = this;

@@ -157,3 +157,13 @@ it('a long log goes in pieces that fit into a message', () => {
   expect(pieces).toBeGreaterThan(1);
   expect(follower.session.hash()).toBe(desk.session.hash());
 });
+
+it('a browser that takes over a seat does not repeat a fault when the orders arrive after the log', () => {
+  const orders = [order(1, { do: strike })];
+  const { session } = played(orders).desk;
+  const log = session.log();
+  const desk = new Desk(session, { orders: [], have: 0, restarts: 0 }, () => {}, Date.now);
+  desk.timed.advanceTo(ms(601_000));
+  desk.take({ t: 'orders', after: 0, upTo: 1, orders });
+  expect(session.log()).toEqual(log);
+});
