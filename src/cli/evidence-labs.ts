@@ -26,7 +26,7 @@ export async function checkLab(
   if (task.kind === 'item' || rooms[id] === undefined) return null;
   const invalid = (reason: string): CheckedLab => ({ id, report: null, notes: [`Room ${id}: ${reason}`] });
   const opened = await openAnySave(rooms[id], () => null);
-  if (!opened.ok) return invalid(`its save cannot be opened: ${opened.error.code} ${opened.error.path}`);
+  if (!opened.ok) return invalid(`its run cannot be replayed: ${opened.error.code} ${opened.error.path}`);
   const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as
     | FirstSaveFile
     | SaveFile;

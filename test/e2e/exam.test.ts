@@ -143,10 +143,7 @@ async function checkEvidence(text: string): Promise<void> {
       ({ items: keys }) => Object.assign(keys, { [Object.keys(keys)[0] ?? '']: '0'.repeat(16) }),
       'its key is',
     ],
-    [
-      ({ rooms }) => Object.assign(Object.values(rooms)[0] ?? {}, { log: [], at: 0 }),
-      'cannot be lived through',
-    ],
+    [({ rooms }) => Object.assign(Object.values(rooms)[0] ?? {}, { log: [], at: 0 }), 'cannot be replayed'],
   ];
   for (const [change, named] of forgeries) {
     const verdict = await verdictOn(forged(text, change));

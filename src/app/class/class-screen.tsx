@@ -141,6 +141,11 @@ function Over({ why, onHere }: { readonly why: WhyOver; readonly onHere: () => v
               {t('over.here')}
             </button>
           )}
+          {(why === 'unknown' || why === 'removed') && (
+            <a className="app-button" href={hrefOf({ screen: 'class', pin: null })}>
+              {t('over.join')}
+            </a>
+          )}
           {why === 'reload' && (
             <button
               type="button"

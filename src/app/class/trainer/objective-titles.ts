@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { textsFor } from '#i18n';
+import { inThisRun } from '../../play/run-words.ts';
 import { usePromise } from '../../shell/use-promise.ts';
 import { classLevel } from './seat-runs.ts';
 import { useTrainerLink } from './trainer-link.ts';
@@ -10,5 +11,7 @@ export function useObjectiveTitles(hash: string): Readonly<Record<string, string
   const ask = useTrainerLink();
   const level = usePromise(() => classLevel(ask, hash), hash);
   const text = level === null ? undefined : textsFor(level.texts, i18n.language);
-  return Object.fromEntries(Object.entries(text?.objectives ?? {}).map(([id, { title }]) => [id, title]));
+  return Object.fromEntries(
+    Object.entries(text?.objectives ?? {}).map(([id, { title }]) => [id, inThisRun(title, null)]),
+  );
 }

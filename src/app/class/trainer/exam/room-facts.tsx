@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { formatClock, textsFor } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
+import { inThisRun } from '../../../play/run-words.ts';
 import { usePromise } from '../../../shell/use-promise.ts';
 
 const MS_PER_MINUTE = 60_000;
@@ -32,7 +33,7 @@ export function RoomFacts(props: {
       <ul>
         {report.objectives.map(({ id, metAtMs }) => (
           <li key={id}>
-            {text?.objectives[id]?.title ?? id}:{' '}
+            {inThisRun(text?.objectives[id]?.title ?? id, null)}:{' '}
             {metAtMs === null ? t('appeal.unmet') : t('appeal.metAt', { time: formatClock(metAtMs) })}
           </li>
         ))}
