@@ -137,6 +137,20 @@ it('the code printed on a certificate verifies it', async () => {
   await carla.getByText('Valid: this server has issued it.').waitFor();
 });
 
+it('an exam that was finished offline survives a reload and is then submitted', async () => {
+  const anna = await joinAs((await trainer.makeSitting()).pin, 'Anna');
+  await press(anna, 'Begin the exam');
+  await anna.getByText('Task 1 of').waitFor();
+  await anna.route(`${server.url}/class/**`, (route) => route.abort());
+  await press(anna, 'End the exam');
+  await confirm(anna, 'End the exam');
+  await anna.getByText('Leave this page open').waitFor();
+  await anna.reload();
+  await anna.getByText('Leave this page open').waitFor();
+  await anna.unrouteAll();
+  await anna.getByRole('heading', { name: 'Not passed' }).waitFor();
+});
+
 it('the join form says who will see the name', async () => {
   await instructor.goto(`${server.url}/#/class`);
   expect(await instructor.locator('.class-join').textContent()).toMatch(/show it to the class.*certificate/);

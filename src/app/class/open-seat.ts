@@ -12,6 +12,7 @@ import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
 import { createSession, fullLog, type RecordedRun, type Session } from '#session';
+import { knowsHeld } from '../exam/held/held-record.ts';
 import { enterClassSession, leaveGame } from '../game/enter-game.ts';
 import type { Game } from '../game/game.ts';
 import type { Services } from '../services.ts';
@@ -108,6 +109,7 @@ export async function openSeat(
   if (!answer.ok && answer.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
   const known = answer.ok ? answer.value : null;
   if (known !== null && 'waits' in known) return { kind: 'waits' };
+  if (known === null && (await knowsHeld(services.keeper, pin, token))) return { kind: 'exam', token };
   if (known !== null && 'isExam' in known) return { kind: 'exam', token };
   const found = await furthest(kept, known);
   const seat = known?.seat ?? kept.seat;

@@ -62,7 +62,8 @@ export class HeldExam {
   private waiting: Map<string, RoomRun>;
   /** The newest run of each room. */
   private readonly runs: Map<string, RoomRun>;
-  private toldAt = 0;
+  /** The first tick syncs, because the previous page may have left work unsent. */
+  private toldAt = Number.NEGATIVE_INFINITY;
   private telling: Promise<void> | null = null;
   private acting: Promise<void> | null = null;
 
