@@ -98,6 +98,18 @@ export function addClassRoutes(
     },
   );
 
+  addOrderRoutes(app, store);
+
+  app.post<ById>('/classes/:id/faults', async ({ params, body }) => ({
+    faults: await overview.faults(params.id, read(seatsSchema, body).seats),
+  }));
+
+  app.get<{ Params: { readonly hash: string } }>('/levels/:hash', async ({ params }) =>
+    JSON.parse((await storedLevel(store, params.hash)) ?? 'null'),
+  );
+}
+
+function addOrderRoutes(app: FastifyInstance, store: ClassStore): void {
   app.get<ById>('/classes/:id/orders', async ({ params }) => ({
     orders: await store.ordersAfter(params.id, 0),
   }));
@@ -117,14 +129,6 @@ export function addClassRoutes(
       .catch((error: unknown) => app.log.warn({ err: error }, 'An order will be delivered late'));
     return { n };
   });
-
-  app.post<ById>('/classes/:id/faults', async ({ params, body }) => ({
-    faults: await overview.faults(params.id, read(seatsSchema, body).seats),
-  }));
-
-  app.get<{ Params: { readonly hash: string } }>('/levels/:hash', async ({ params }) =>
-    JSON.parse((await storedLevel(store, params.hash)) ?? 'null'),
-  );
 }
 
 /** What a trainer does with one seat. */
