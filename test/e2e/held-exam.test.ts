@@ -77,6 +77,14 @@ async function takeExam(pin: string, index: number): Promise<Candidate> {
   return candidate;
 }
 
+/** A hot-area question opens real menus while its picture is drawn, which takes the keyboard focus. */
+async function untilReviewIsDrawn(page: Page, result: HeldResult): Promise<void> {
+  const pictures = result.items.filter(({ kind }) => kind === 'hotArea').length;
+  await expect
+    .poll(() => page.locator('.hot-picture[data-drawn=true]').count(), { timeout: 120_000 })
+    .toBe(pictures);
+}
+
 it('ten take an exam: one in a tab that is killed, one with extra time, and a question is withdrawn after an appeal', async () => {
   const line = trainer();
   await line.logOn(server.password);
@@ -124,6 +132,7 @@ it('ten take an exam: one in a tab that is killed, one with extra time, and a qu
   await check.goto(`${server.url}/#/certificate/${before[1]?.code}`);
   await check.getByText('Valid: this server has issued it.').waitFor();
 
+  await untilReviewIsDrawn(again, extended);
   await button(again, 'Appeal').first().press('Enter');
   await again.keyboard.type('The question is unclear.');
   await again.keyboard.press('Enter');
