@@ -61,7 +61,8 @@ export const singleFeed: WeaknessSpec = {
   },
   remedy: (world, subject) => {
     const device = deviceNamed(world, subject);
-    if (device === undefined) return [];
+    // One cable adds at most one feed, so there is no need to try every outlet for a device that has none.
+    if (device === undefined || powerFeeds(world, device.id).length === 0) return [];
     return cableThat(world, suppliesOf(world, device.id), (next) => powerFeeds(next, device.id).length >= 2);
   },
 };
