@@ -65,6 +65,8 @@ function inNode(name: string, include: readonly string[], without: readonly stri
     testTimeout: 60_000,
     hookTimeout: 60_000,
     maxWorkers: '100%',
+    // The engine allocates many short-lived objects. A larger young generation means fewer collections.
+    execArgv: ['--max-semi-space-size=64'],
     sequence: { groupOrder: GROUP.node },
   };
 }

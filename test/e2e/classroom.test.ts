@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { build as buildWithVite } from 'vite';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import type { DeskOverview, LogEntry } from '#classroom';
 import { launch, newPage, pageProblems } from '../support/browser.ts';
@@ -36,10 +35,7 @@ const folder = mkdtempSync(join(tmpdir(), 'cluster-room-class-'));
 beforeAll(async () => {
   // The game has been built by then: the server hands out the same files.
   expect(inject('baseUrl')).not.toBe('');
-  // Compiled, since it starts anew after each kill; in a folder of its own, as deep as that of the package.
-  const build = { outDir: 'test-results', emptyOutDir: false };
-  await buildWithVite({ configFile: 'scripts/vite/program.config.ts', logLevel: 'warn', build });
-  server = new ServerProcess(await freePort(), ['--data', folder], ['test-results/cli/cluster-room.js']);
+  server = new ServerProcess(await freePort(), ['--data', folder]);
   [browser] = await Promise.all([launch(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`), server.start()]);
 });
 

@@ -18,6 +18,9 @@ export async function axeViolations(
   if (!(await page.evaluate('typeof window.axe === "object"'))) await page.evaluate(axeSource);
   const options: RunOptions = {
     resultTypes: ['violations'],
+    reporter: 'no-passes',
+    // Unique selectors need an index of the whole document. The element's HTML identifies it well enough.
+    selectors: false,
     ...(knowsColours ? { rules: { 'color-contrast': { enabled: false } } } : {}),
   };
   const results = (await page.evaluate(
@@ -25,8 +28,7 @@ export async function axeViolations(
   )) as AxeResults;
   return results.violations.flatMap((violation) =>
     violation.nodes.map(
-      (node) =>
-        `${violation.id} (${violation.impact ?? 'unrated'}): ${node.target.join(' ')}: ${firstReason(node)}`,
+      (node) => `${violation.id} (${violation.impact ?? 'unrated'}): ${node.html}: ${firstReason(node)}`,
     ),
   );
 }

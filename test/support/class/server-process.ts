@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { compiledProgram } from './compiled-program.ts';
 
 /** A class server in its own process, which can be killed and restarted on the same data. */
 export class ServerProcess {
@@ -10,10 +11,10 @@ export class ServerProcess {
   log = '';
   private child: ChildProcess | null = null;
   private readonly words: readonly string[];
-  private readonly program: readonly string[];
+  private readonly program: readonly string[] | undefined;
 
-  /** @param program the Node arguments that run the sources or a packaged program */
-  constructor(port: number, words: readonly string[], program = ['--import', 'tsx', 'src/cli/program.ts']) {
+  /** @param program the Node arguments that run a program other than the current sources */
+  constructor(port: number, words: readonly string[], program?: readonly string[]) {
     this.program = program;
     this.url = `http://127.0.0.1:${port}`;
     this.words = ['--host', '127.0.0.1', '--port', String(port), '--no-open', ...words];
@@ -25,7 +26,8 @@ export class ServerProcess {
   }
 
   async start(): Promise<void> {
-    const child = spawn(process.execPath, [...this.program, 'class', ...this.words], {
+    const program = this.program ?? [await compiledProgram()];
+    const child = spawn(process.execPath, [...program, 'class', ...this.words], {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.child = child;

@@ -50,8 +50,8 @@ export async function lookAt(page: Page, screen: string, part?: string): Promise
   let before: Partial<View> = {};
   for (const view of tightViews(part !== undefined)) {
     const { language, size } = view;
-    if (size !== before.size) await resize(page, size);
-    if (language !== before.language) await speak(page, language);
+    if (size !== before.size) await page.setViewportSize(VIEWPORTS[size]);
+    await (language === before.language ? waitForLayout(page) : speak(page, language));
     before = view;
     const found = [...(await lasting(page, () => layoutProblems(page)))];
     if (isForAxe(view)) {
@@ -64,9 +64,7 @@ export async function lookAt(page: Page, screen: string, part?: string): Promise
   return problems;
 }
 
-/** Changes the size of the window and waits until the page has been laid out in it. */
-async function resize(page: Page, size: Size): Promise<void> {
-  await page.setViewportSize(VIEWPORTS[size]);
+async function waitForLayout(page: Page): Promise<void> {
   await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
 }
 
