@@ -77,8 +77,8 @@ export function stepChart(
 /** The state value as one dotted path, for example `moving.takingOffline`. */
 export function pathOf(value: StateValue): string {
   if (typeof value === 'string') return value;
-  const [entry] = Object.entries(value);
-  if (entry === undefined) return '';
-  const [key, inner] = entry;
+  const [key] = Object.keys(value);
+  if (key === undefined) return '';
+  const inner = value[key];
   return inner === undefined ? key : `${key}.${pathOf(inner)}`;
 }

@@ -52,8 +52,8 @@ const resourceStates: Readonly<Record<string, ResourceState>> = {
 
 /** A resource's state as Cluster Administrator names it, of its chart's path or of an event about it. */
 export function stateOfPath(path: string): ResourceState {
-  const [top = 'offline'] = path.split('.');
-  return resourceStates[top] ?? 'Offline';
+  const dot = path.indexOf('.');
+  return resourceStates[dot === -1 ? path : path.slice(0, dot)] ?? 'Offline';
 }
 
 /** The resource's state as Cluster Administrator names it. */

@@ -130,9 +130,8 @@ const maintenance: Check = (world) =>
 /** One plug a port. */
 const plugs: Check = (world) => {
   const ends = rows(world, 'cable').flatMap((cable) => [cable.from, cable.to]);
-  return ends
-    .filter((port, index) => ends.indexOf(port) !== index)
-    .map((port) => `port ${port} has two plugs`);
+  const unclaimed = new Set(ends);
+  return ends.filter((port) => !unclaimed.delete(port)).map((port) => `port ${port} has two plugs`);
 };
 
 /** The account's stretches never overlap for an EVS, run forwards, and are whole numbers. */
