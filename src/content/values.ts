@@ -71,13 +71,37 @@ const wholeLists = [
 ];
 
 const models = [
-  ...['server-2u', 'server-2u-scsi', 'server-2u-pci', 'server-1u', 'lan-switch-16', 'hub-8'],
-  ...['fc-switch-8', 'fc-hub-8', 'storage-array', 'storage-array-scsi', 'storage-array-basic'],
-  ...['storage-array-iscsi', 'power-strip-8', 'ups-2u'],
+  'server-2u',
+  'server-2u-scsi',
+  'server-2u-pci',
+  'server-1u',
+  'lan-switch-16',
+  'hub-8',
+  'fc-switch-8',
+  'fc-hub-8',
+  'storage-array',
+  'storage-array-scsi',
+  'storage-array-basic',
+  'storage-array-iscsi',
+  'power-strip-8',
+  'ups-2u',
 ];
 const states = [
-  ...['online', 'offline', 'failed', 'onlinePending', 'offlinePending', 'up', 'stopped', 'paused'],
-  ...['joining', 'starting', 'stopping', 'arbitrating', 'forming', 'hung', 'waitingForRestart'],
+  'online',
+  'offline',
+  'failed',
+  'onlinePending',
+  'offlinePending',
+  'up',
+  'stopped',
+  'paused',
+  'joining',
+  'starting',
+  'stopping',
+  'arbitrating',
+  'forming',
+  'hung',
+  'waitingForRestart',
 ];
 
 /** Values that have a text in the other lists. Others (names, numbers, addresses) are shown as they are. */

@@ -28,7 +28,12 @@ export function beginSitting(
   seed: number,
 ): Sitting {
   const asked = ({ id, objective }: PracticeItem): Task => ({
-    ...{ kind: 'item', id, objective, isFlagged: false, answer: [], at: null },
+    kind: 'item',
+    id,
+    objective,
+    isFlagged: false,
+    answer: [],
+    at: null,
   });
   const questions: PracticeItem[] = [];
   for (const { objective, items: count } of exam.tasks) {

@@ -18,7 +18,9 @@ export const examSchema = z.strictObject({
   tasks: z
     .array(
       z.strictObject({
-        ...{ objective: name, rooms: count(5), items: count(60) },
+        objective: name,
+        rooms: count(5),
+        items: count(60),
         /** Case studies, each with all of its questions. */
         cases: z.int().min(1).max(5).optional(),
       }),

@@ -184,8 +184,13 @@ function toShelf({ units, devices, cards }: NonNullable<LevelFile['shelf']>): Sh
   return {
     units,
     devices: devices.map(({ model, count = null, edition = 'enterprise', exchangePrerequisites, disks }) => ({
-      ...{ listing: 'cluster' as const, slots: 0, ...deviceModels[model] },
-      ...{ model, edition, left: count, disksMb: disks.map(sizeMb) },
+      listing: 'cluster' as const,
+      slots: 0,
+      ...deviceModels[model],
+      model,
+      edition,
+      left: count,
+      disksMb: disks.map(sizeMb),
       windowsComponents: exchangePrerequisites ? windowsComponents : [],
     })),
     cards: cards.map(({ card, count = null }) => ({ card, ...cardModels[card], left: count })),

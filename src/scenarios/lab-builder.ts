@@ -205,9 +205,16 @@ export class LabBuilder {
   /** A connection of its own for each computer's iSCSI initiator, which is logged on for good (T-18). */
   #logOnToArray(node: string, host: number): void {
     this.insist({
-      ...{ type: 'configureConnection', node, adapter: 'iscsi1', name: storageLan },
-      ...{ address: `192.168.130.${host}`, mask: '255.255.255.0', gateway: '', dns: [] },
-      ...{ registerInDns: false, netbios: false },
+      type: 'configureConnection',
+      node,
+      adapter: 'iscsi1',
+      name: storageLan,
+      address: `192.168.130.${host}`,
+      mask: '255.255.255.0',
+      gateway: '',
+      dns: [],
+      registerInDns: false,
+      netbios: false,
     });
     this.insist({ type: 'addTargetPortal', node, address: portalAddress });
     this.insist({ type: 'logOnTarget', node, target: arrayName, persistent: true });

@@ -298,8 +298,13 @@ function storageOf(plan: LabPlan): readonly DeviceSetup[] {
 const labShelf: Shelf = {
   units: 42,
   devices: Object.entries(deviceModels).map(([model, part]) => ({
-    ...{ listing: 'cluster' as const, slots: 0, ...part },
-    ...{ model, edition: 'enterprise' as const, windowsComponents: [], left: null },
+    listing: 'cluster' as const,
+    slots: 0,
+    ...part,
+    model,
+    edition: 'enterprise' as const,
+    windowsComponents: [],
+    left: null,
     disksMb: part.deviceKind === 'storageArray' ? [1_024] : [],
   })),
   cards: Object.entries(cardModels).map(([card, part]) => ({ card, ...part, left: null })),

@@ -39,7 +39,18 @@ type Named = 'node' | 'network' | 'group' | 'resource' | 'evs';
 
 /** Names of the resources that an EVS has (E-8 to E-17). */
 const evsResources = [
-  ...['IP', 'Name', 'Disk', 'SA', 'IS', 'MTA', 'Routing', 'Search', 'SMTP', 'HTTP', 'POP3', 'IMAP4'],
+  'IP',
+  'Name',
+  'Disk',
+  'SA',
+  'IS',
+  'MTA',
+  'Routing',
+  'Search',
+  'SMTP',
+  'HTTP',
+  'POP3',
+  'IMAP4',
 ];
 
 /** Names of groups, resources and EVSs that are given or made on the way. */
@@ -66,7 +77,12 @@ function namesOf({
     evs,
     group: ['Cluster Group', ...[...groups, ...servers].map(({ name }) => name), ...evs],
     resource: [
-      ...['Cluster IP Address', 'Cluster Name', 'Disk Q:', 'Majority Node Set', 'Local Quorum', 'MSDTC'],
+      'Cluster IP Address',
+      'Cluster Name',
+      'Disk Q:',
+      'Majority Node Set',
+      'Local Quorum',
+      'MSDTC',
       ...groups.flatMap((group) => (group.resources ?? []).map(({ name }) => name)),
       ...made.flatMap(({ resource }) => named(resource)?.name ?? []),
       ...evs.flatMap((name) => evsResources.map((short) => `${short} (${name})`)),

@@ -91,8 +91,13 @@ it('ten take an exam: one in a tab that is killed, one with extra time, and a qu
   const desk = await signInAsInstructor(browser, server);
   const now = Date.now();
   const { id, pin } = await line.ask<ClassRecord>('POST', 'trainer/exams', {
-    ...{ title: 'June', examId: 'availability', password: '', draw: 'same', keptDays: 365 },
-    ...{ from: now, until: now + WINDOW_MS },
+    title: 'June',
+    examId: 'availability',
+    password: '',
+    draw: 'same',
+    keptDays: 365,
+    from: now,
+    until: now + WINDOW_MS,
   });
   await desk.goto(`${server.url}/#/trainer/${id}/exam`);
   const [anna, bert] = await Promise.all([sitDown(pin, 'Anna'), sitDown(pin, 'Bert')]);

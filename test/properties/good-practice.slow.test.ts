@@ -8,10 +8,22 @@ const SEEDS = Number(process.env['GOOD_PRACTICE_SEEDS'] ?? 0);
 
 /** Before the first fault there is no time for it, or no second node, or no fault strikes. */
 const withoutPractice = [
-  ...['00-first-five-minutes', '05-a-log-that-lies', '25-the-one-that-stays', '27-not-arrived'],
-  ...['29-after-the-alarm', '30-slow-to-come-back', '31-half-the-house', '32-every-second-click'],
-  ...['33-all-lamps-green', '34-the-night-shift', '35-one-after-the-other', '36-fifteen-minutes'],
-  ...['37-half-an-hour', '38-an-hour', '40-comes-and-goes', '41-a-helping-hand'],
+  '00-first-five-minutes',
+  '05-a-log-that-lies',
+  '25-the-one-that-stays',
+  '27-not-arrived',
+  '29-after-the-alarm',
+  '30-slow-to-come-back',
+  '31-half-the-house',
+  '32-every-second-click',
+  '33-all-lamps-green',
+  '34-the-night-shift',
+  '35-one-after-the-other',
+  '36-fifteen-minutes',
+  '37-half-an-hour',
+  '38-an-hour',
+  '40-comes-and-goes',
+  '41-a-helping-hand',
 ];
 /** The later steps of the solution, or the goals, count on what stands where: groups that were moved come home. */
 const fromHome = ['15-in-a-ring', '21-nobody-takes-everything'];

@@ -3,8 +3,14 @@ import { type CardModelName, cardModels, type DeviceModelName, deviceModels } fr
 import { twoNodeRoom } from './worlds.ts';
 
 const part = (model: DeviceModelName, left: number | null, disksMb: readonly number[] = []) => ({
-  ...{ listing: 'cluster' as const, slots: 0, ...deviceModels[model] },
-  ...{ model, left, disksMb, edition: 'enterprise' as const, windowsComponents: [] },
+  listing: 'cluster' as const,
+  slots: 0,
+  ...deviceModels[model],
+  model,
+  left,
+  disksMb,
+  edition: 'enterprise' as const,
+  windowsComponents: [],
 });
 const card = (name: CardModelName, left: number | null) => ({ card: name, ...cardModels[name], left });
 

@@ -81,7 +81,7 @@ function Place({ pin, path }: ClassScreenProps) {
     case 'exam':
       return (
         <HeldScreen
-          {...{ path }}
+          path={path}
           pin={pin ?? ''}
           token={entry.token}
           onOver={() => setEntry({ kind: 'over', why: 'unknown' })}

@@ -9,8 +9,16 @@ import { NoticePage } from '../shell/notice-page.tsx';
 import { takeLaunched } from './open-seat.ts';
 
 const problems = [
-  ...['old', 'malformed', 'unknownPlatform', 'wrongAudience', 'wrongDeployment'],
-  ...['wrongBrowser', 'wrongKey', 'platformAway', 'noLearner', 'noLevel'],
+  'old',
+  'malformed',
+  'unknownPlatform',
+  'wrongAudience',
+  'wrongDeployment',
+  'wrongBrowser',
+  'wrongKey',
+  'platformAway',
+  'noLearner',
+  'noLevel',
 ] as const;
 
 /** The page for the outcome of an LTI launch, or null if the address does not come from one. */

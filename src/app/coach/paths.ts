@@ -124,7 +124,9 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
       select: [name],
       menu: [t('consoles-windows:common.file'), t('consoles-windows:network.menu.properties')],
       dialogs: [
-        ...[status, sheet, t('consoles-windows:network.tcpip.title')],
+        status,
+        sheet,
+        t('consoles-windows:network.tcpip.title'),
         t('consoles-windows:network.error.title'),
       ],
       fields: [

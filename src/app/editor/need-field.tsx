@@ -8,8 +8,17 @@ export type Kinded = Readonly<Record<string, unknown>> & { readonly kind: string
 
 /** What a field holds before anybody has filled it in. */
 const guesses: Readonly<Record<string, unknown>> = {
-  ...{ evs: 'EVS1', node: 'NODE1', device: 'NODE1', port: 'NODE1/nic1', letter: 'R', network: 'Public' },
-  ...{ group: 'EVS1', groups: ['EVS1', 'Cluster Group'], resource: 'EVS1', count: 1, nodes: 2 },
+  evs: 'EVS1',
+  node: 'NODE1',
+  device: 'NODE1',
+  port: 'NODE1/nic1',
+  letter: 'R',
+  network: 'Public',
+  group: 'EVS1',
+  groups: ['EVS1', 'Cluster Group'],
+  resource: 'EVS1',
+  count: 1,
+  nodes: 2,
 };
 
 const guessFor = ({ name, type, choices }: FormField): unknown =>

@@ -77,5 +77,5 @@ export function OwnCertificate({ evidence, back }: { readonly evidence: Evidence
       <p>{t('certificate.number', { number: numberOf(evidence) })}</p>
     </>
   );
-  return <Certificate {...{ evidence, name, back, tools, footer }} />;
+  return <Certificate evidence={evidence} name={name} back={back} tools={tools} footer={footer} />;
 }

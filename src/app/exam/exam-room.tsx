@@ -45,7 +45,7 @@ function OpenRoom({ task, time, onEnd }: ExamRoomProps) {
   const { game } = entry;
   const strip = <Strip game={game} time={time} onEnd={onEnd} />;
   const isToBrief = game.session.frame().world.now === 0;
-  return <RoomScreen onRestart={enterAgain} aside={strip} {...{ game, isToBrief }} />;
+  return <RoomScreen onRestart={enterAgain} aside={strip} game={game} isToBrief={isToBrief} />;
 }
 
 /** The exam beside the room: its time, and the way back to the other tasks. */

@@ -27,9 +27,10 @@ export function ExamScreen(props: { readonly examId: string; readonly page: read
   const [number, part = null] = props.page;
   const { keeper } = useServices();
   const record = usePromise(() => shareRecord(keeper, examId), examId);
-  if (number !== undefined && number !== 'room') return <Finished {...{ examId, number, part }} />;
+  if (number !== undefined && number !== 'room')
+    return <Finished examId={examId} number={number} part={part} />;
   if (record === null) return <Loading />;
-  return <Present key={examId} {...{ examId, record }} isInRoom={number === 'room'} />;
+  return <Present key={examId} examId={examId} record={record} isInRoom={number === 'room'} />;
 }
 
 function Finished(props: { readonly examId: string; readonly number: string; readonly part: string | null }) {
@@ -44,8 +45,8 @@ function Finished(props: { readonly examId: string; readonly number: string; rea
   const exam = bank.exams.find(({ id }) => id === examId);
   if (exam === undefined || evidence?.exam.id !== examId) return <Missing />;
   return (
-    <Alone {...{ exam, bank }} seed={null}>
-      <ResultPage {...{ evidence, number, part }} missing={<Missing />} />
+    <Alone exam={exam} bank={bank} seed={null}>
+      <ResultPage evidence={evidence} number={number} part={part} missing={<Missing />} />
     </Alone>
   );
 }
@@ -66,8 +67,8 @@ function Present(props: {
   if (exam === undefined) return <Missing />;
   if (running === null) return <StartPage exam={exam} record={record} />;
   return (
-    <Alone {...{ exam, bank }} seed={running.sitting.seed}>
-      <RunningPage key={begun.at(-1)} {...{ exam, record, running, isInRoom }} />
+    <Alone exam={exam} bank={bank} seed={running.sitting.seed}>
+      <RunningPage key={begun.at(-1)} exam={exam} record={record} running={running} isInRoom={isInRoom} />
     </Alone>
   );
 }

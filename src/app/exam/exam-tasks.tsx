@@ -31,8 +31,8 @@ export function ExamTasks(props: {
   );
   if (task === undefined) return null;
   if (isInRoom && task.kind === 'room' && task.begunAt !== null)
-    return <ExamRoom key={task.id} {...{ task, time }} onEnd={onRoomEnd} />;
-  return <TasksPage {...{ sitting, task, time, act }} />;
+    return <ExamRoom key={task.id} task={task} time={time} onEnd={onRoomEnd} />;
+  return <TasksPage sitting={sitting} task={task} time={time} act={act} />;
 }
 
 /** The time that is left is there to be looked at, and is read out three times. */

@@ -22,7 +22,10 @@ export function ResultPage({ evidence, number, part, missing }: ResultProps) {
     return <OwnCertificate evidence={evidence} back={partOf()} />;
   return (
     <ResultView
-      {...{ evidence, part, missing, partOf }}
+      evidence={evidence}
+      part={part}
+      missing={missing}
+      partOf={partOf}
       back={{ page: { screen: 'practice' }, text: t('start.back') }}
       note={t('result.again')}
     />

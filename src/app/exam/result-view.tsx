@@ -125,7 +125,7 @@ function Review({ evidence, partOf, below }: ResultViewProps) {
             <li key={task.id} className="app-card">
               <p className="app-eyebrow">{name}</p>
               <ErrorBoundary name={name}>
-                <Reviewed {...{ task, evidence, partOf }} />
+                <Reviewed task={task} evidence={evidence} partOf={partOf} />
               </ErrorBoundary>
               {below?.(task.id)}
             </li>

@@ -28,7 +28,7 @@ export function RunningPage(props: RunningProps & { readonly isInRoom: boolean }
   const act = useExam(exam, props.record, running);
   if (sitting.finishedAt !== null) return <Marking {...props} />;
   const leftMs = Math.max(0, limitOf(exam) - running.usedMs);
-  return <ExamTasks {...{ sitting, leftMs, isInRoom, act }} />;
+  return <ExamTasks sitting={sitting} leftMs={leftMs} isInRoom={isInRoom} act={act} />;
 }
 
 /** Lets the exam's time pass, and gives the way to act in it. */

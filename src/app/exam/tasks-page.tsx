@@ -32,7 +32,7 @@ export function TasksPage(props: {
         </header>
         <div className="app-card exam-task">
           <ErrorBoundary key={task.id} name={t('run.name', { number: now + 1 })}>
-            <TaskView {...{ task, heading, act }} seed={sitting.seed} />
+            <TaskView task={task} heading={heading} act={act} seed={sitting.seed} />
           </ErrorBoundary>
           <label className="exam-flag">
             <input
@@ -58,7 +58,7 @@ export function TasksPage(props: {
           </div>
         </div>
         <TaskList tasks={tasks} now={now} onTask={goTo} />
-        <WayOut {...{ tasks, act }} />
+        <WayOut tasks={tasks} act={act} />
       </main>
     </div>
   );
@@ -117,7 +117,9 @@ function TaskView(props: {
   return (
     <Question
       key={task.id}
-      {...{ item, seed, heading }}
+      item={item}
+      seed={seed}
+      heading={heading}
       answer={task.answer}
       isExplained={false}
       onAnswer={(answer) => act({ act: 'answer', answer })}

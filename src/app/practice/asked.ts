@@ -21,7 +21,10 @@ const NONE = '_';
 export const routeOfAsked = ({ id, seed, answer, objective }: Asked): Route => ({
   screen: 'practice',
   path: [
-    ...[WORD, id, String(seed ?? NONE), answer.length === 0 ? NONE : answer.join('.')],
+    WORD,
+    id,
+    String(seed ?? NONE),
+    answer.length === 0 ? NONE : answer.join('.'),
     ...(objective === null ? [] : [objective]),
   ],
 });

@@ -37,7 +37,10 @@ export function PracticeQuestion(props: PracticeQuestionProps) {
       <main className="app-page practice" id="main" tabIndex={-1}>
         <form className="app-card practice-question" onSubmit={submit}>
           <Question
-            {...{ item, answer, seed, heading }}
+            item={item}
+            answer={answer}
+            seed={seed}
+            heading={heading}
             {...(isAnswered ? {} : { onAnswer: setChosen })}
             isExplained={isAnswered}
           />

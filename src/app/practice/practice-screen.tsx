@@ -56,7 +56,9 @@ function Practice({ store, asked }: { readonly store: Shared<Learnt>; readonly a
     return (
       <PracticeQuestion
         key={`${item.id} ${asked.seed}`}
-        {...{ item, seed: asked.seed, answered: asked.answer }}
+        item={item}
+        seed={asked.seed}
+        answered={asked.answer}
         onAnswer={(answer) => {
           void store.change((before) => withAnswer(before, item.id, isRightAnswer(item, answer), new Date()));
           navigate(routeOfAsked({ ...asked, answer }), 'replace');
@@ -69,7 +71,8 @@ function Practice({ store, asked }: { readonly store: Shared<Learnt>; readonly a
   const row = (id: string | null, name: string, exam: string) => (
     <Row
       key={id ?? 'all'}
-      {...{ name, exam }}
+      name={name}
+      exam={exam}
       standing={standingOf(itemsOf(id), learnt, now)}
       isPrimary={id === null}
       onStart={() => next(id, 'push')}

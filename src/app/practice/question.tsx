@@ -42,7 +42,7 @@ export function Question({ item, answer, seed, onAnswer, isExplained, heading }:
       )}
       {item.kind === 'hotArea' ? (
         <Suspense fallback={<p role="status">{t('screen.loading')}</p>}>
-          <HotArea {...{ item, answer, onAnswer, isExplained }} />
+          <HotArea item={item} answer={answer} onAnswer={onAnswer} isExplained={isExplained} />
         </Suspense>
       ) : (
         <fieldset>

@@ -21,8 +21,15 @@ export function trialSession(
 ): Session {
   const world = stage.world();
   const level: CompiledLevel = {
-    ...{ id, hash: '', setup, horizonMs: DAY_MS, tools: consoleIds },
-    ...{ objectives: [], certification: [], reference: [], past: null },
+    id,
+    hash: '',
+    setup,
+    horizonMs: DAY_MS,
+    tools: consoleIds,
+    objectives: [],
+    certification: [],
+    reference: [],
+    past: null,
     texts: Object.fromEntries(Object.entries(titles).map(([language, title]) => [language, textOf(title)])),
   };
   const begin = ({ log, at }: Lived) =>

@@ -5,7 +5,6 @@ import { formatDuration } from '#i18n';
 import { Button, Dialog } from '#ui';
 import { RunProgressPage } from '../shared/run-progress-page.tsx';
 
-/** Props of {@link BackupProgress}. */
 export interface BackupProgressProps {
   readonly job: Job;
   readonly node: string;

@@ -8,7 +8,6 @@ import { formatDate } from '../shared/calendar.ts';
 import type { Commands } from '../shared/use-commands.tsx';
 import { BackupProgress } from './backup-progress.tsx';
 
-/** Props of {@link BackupRun}. */
 export interface BackupRunProps {
   readonly job: Job;
   readonly computer: ComputerNode;

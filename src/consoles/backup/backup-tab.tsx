@@ -7,7 +7,6 @@ import type { Commands } from '../shared/use-commands.tsx';
 import { backUpCommand, type Destination, firstDestination } from './backup-model.ts';
 import { DestinationFields } from './destination-fields.tsx';
 
-/** Props of {@link BackupTab}. */
 export interface BackupTabProps {
   readonly node: string;
   readonly commands: Commands;

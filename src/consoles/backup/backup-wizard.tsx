@@ -7,7 +7,6 @@ import type { Commands } from '../shared/use-commands.tsx';
 import { backUpCommand, type Destination, firstDestination } from './backup-model.ts';
 import { DestinationFields } from './destination-fields.tsx';
 
-/** Props of {@link BackupWizard}. */
 export interface BackupWizardProps {
   /** The Automated System Recovery Preparation Wizard, or the Backup Wizard, which asks what to back up. */
   readonly variant: 'asr' | 'backup';

@@ -86,9 +86,22 @@ export function Backup({ session, node, world }: ConsoleProps): ReactNode {
         onStart={start}
         onWizard={setDialog}
       />
-      <Dialogs {...{ dialog, world, computer, commands }} onFinish={start} onClose={() => setDialog(null)} />
+      <Dialogs
+        dialog={dialog}
+        world={world}
+        computer={computer}
+        commands={commands}
+        onFinish={start}
+        onClose={() => setDialog(null)}
+      />
       {job !== null && job.id === watched ? (
-        <BackupRun {...{ job, computer, world, commands }} onClose={() => setWatched(null)} />
+        <BackupRun
+          job={job}
+          computer={computer}
+          world={world}
+          commands={commands}
+          onClose={() => setWatched(null)}
+        />
       ) : null}
     </ConsoleFrame>
   );

@@ -5,7 +5,6 @@ import { Icon, RadioGroup, TextField } from '#ui';
 import { textOfReason } from '../shared/reason-text.ts';
 import type { Destination } from './backup-model.ts';
 
-/** Props of {@link DestinationFields}. */
 export interface DestinationFieldsProps {
   readonly destination: Destination;
   readonly onChange: (destination: Destination) => void;

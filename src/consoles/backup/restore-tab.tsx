@@ -8,7 +8,6 @@ import { reasonText } from '../shared/reason-text.ts';
 import type { Commands } from '../shared/use-commands.tsx';
 import { contentsOf, type SetRow, setRows } from './backup-model.ts';
 
-/** Props of {@link RestoreTab}. */
 export interface RestoreTabProps {
   readonly world: World;
   readonly computer: ComputerNode;

@@ -15,7 +15,6 @@ import { NewClusterWizard } from './wizards/new-cluster-wizard.tsx';
 import { NewGroupWizard } from './wizards/new-group-wizard.tsx';
 import { NewResourceWizard } from './wizards/new-resource-wizard.tsx';
 
-/** Props of {@link ClusterDialogs}. */
 export interface ClusterDialogsProps extends Omit<ClusterDialogProps, 'onClose'> {
   readonly dialog: DialogRequest | null;
   readonly setDialog: (dialog: DialogRequest | null) => void;

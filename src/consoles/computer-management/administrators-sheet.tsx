@@ -11,7 +11,6 @@ import { domainPrincipals, shownPrincipal, typedPrincipal } from '../shared/prin
 import type { Commands } from '../shared/use-commands.tsx';
 import { administratorsCommand } from './local-groups.ts';
 
-/** Props of {@link AdministratorsSheet}. */
 export interface AdministratorsSheetProps {
   readonly world: World;
   readonly computer: ComputerNode;

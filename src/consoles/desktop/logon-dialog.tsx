@@ -8,7 +8,6 @@ import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
 import { emptyLogon, type LogOnTo, type LogonForm, logonCommand, notedPassword } from './logon-form.ts';
 
-/** Props of {@link LogonDialog}. */
 export interface LogonDialogProps {
   readonly session: Session;
   readonly node: string;

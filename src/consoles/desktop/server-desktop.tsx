@@ -6,7 +6,6 @@ import { KvmScreen } from './kvm-screen.tsx';
 import { useServerKeys } from './use-server-keys.ts';
 import './desktop.css';
 
-/** Props of {@link ServerDesktop}. */
 export interface ServerDesktopProps {
   readonly session: Session;
   /** Name of the server to show; null shows nothing but keeps what is open on the others. */

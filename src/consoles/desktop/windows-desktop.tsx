@@ -25,7 +25,6 @@ import { rememberedWindows, rememberWindows } from './desktop-store.ts';
 import { LogOffQuestion } from './log-off-question.tsx';
 import { ShutDownDialog } from './shut-down-dialog.tsx';
 
-/** Props of {@link WindowsDesktop}. */
 export interface WindowsDesktopProps {
   readonly session: Session;
   readonly node: string;

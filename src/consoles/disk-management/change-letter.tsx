@@ -9,7 +9,6 @@ import type { DiskBar } from './disk-map.ts';
 import { offeredLetters } from './drive-letters.ts';
 import { PlaceFields, type PlaceKind } from './place-fields.tsx';
 
-/** Props of {@link ChangeLetter}. */
 export interface ChangeLetterProps {
   readonly node: string;
   readonly disk: number;

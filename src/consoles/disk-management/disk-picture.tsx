@@ -5,7 +5,6 @@ import type { DiskRow } from './disk-map.ts';
 import { barShare } from './disk-size.ts';
 import { useDiskTexts } from './disk-texts.ts';
 
-/** Props of {@link DiskPicture}. */
 export interface DiskPictureProps {
   readonly label: string;
   readonly rows: readonly DiskRow[];

@@ -11,7 +11,6 @@ import { useDiskTexts } from './disk-texts.ts';
 /** Deeds that are done after a question: a volume is deleted, the disk becomes basic or dynamic, or gets an MBR. */
 export type DiskQuestion = 'delete' | 'basic' | 'dynamic' | 'mbr';
 
-/** Props of {@link DiskQuestionBox}. */
 export interface DiskQuestionBoxProps {
   readonly question: DiskQuestion;
   readonly row: DiskRow;

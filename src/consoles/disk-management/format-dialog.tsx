@@ -7,7 +7,6 @@ import { WarningList } from '../shared/warning-list.tsx';
 import { FormatPage } from './format-page.tsx';
 import { formatCommand, type PartitionFields } from './partition-wizard-model.ts';
 
-/** Props of {@link FormatDialog}. */
 export interface FormatDialogProps {
   /** What the volume is now; letter and disk stay. */
   readonly volume: PartitionFields;

@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import { CheckBox, Select, TextField } from '#ui';
 import type { PartitionFields } from './partition-wizard-model.ts';
 
-/** Props of {@link FormatPage}. */
 export interface FormatPageProps {
   readonly fields: PartitionFields;
   readonly change: (patch: Partial<PartitionFields>) => void;

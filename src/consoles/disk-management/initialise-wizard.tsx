@@ -7,7 +7,6 @@ import { WarningList } from '../shared/warning-list.tsx';
 import type { DiskRow } from './disk-map.ts';
 import { useDiskTexts } from './disk-texts.ts';
 
-/** Props of {@link InitialiseWizard}. */
 export interface InitialiseWizardProps {
   readonly node: string;
   /** Disks without a signature at this instant. */

@@ -19,7 +19,6 @@ import {
 } from './partition-wizard-model.ts';
 import { PlaceFields } from './place-fields.tsx';
 
-/** Props of {@link PartitionWizard}. */
 export interface PartitionWizardProps {
   readonly node: string;
   readonly disk: number;

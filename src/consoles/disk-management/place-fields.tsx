@@ -5,7 +5,6 @@ import { RadioGroup, Select, TextField } from '#ui';
 /** Where a volume is to be found: under a letter, or in a folder of another volume (L-14). */
 export type PlaceKind = 'letter' | 'folder' | 'removeLetter' | 'remove';
 
-/** Props of {@link PlaceFields}. */
 export interface PlaceFieldsProps {
   readonly kinds: readonly PlaceKind[];
   readonly kind: PlaceKind;

@@ -13,7 +13,6 @@ import { EventReference } from './event-reference.tsx';
 import { neighbour } from './event-rows.ts';
 import { adviceText, descriptionText, meaningText } from './event-text.ts';
 
-/** Props of {@link EventDetails}. */
 export interface EventDetailsProps {
   readonly event: WindowsEvent;
   /** The list that the arrows walk, as it is shown. */

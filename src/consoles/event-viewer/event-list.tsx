@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import type { WindowsEvent } from '#domain/selectors';
 import { Button, type ListColumn, type ListSort, ListView, type MenuEntry } from '#ui';
 
-/** Props of {@link EventList}. */
 export interface EventListProps {
   readonly label: string;
   readonly columns: readonly ListColumn<WindowsEvent>[];

@@ -4,7 +4,6 @@ import { type ReferenceId, referencedEvents } from '#content';
 import { Button, Dialog } from '#ui';
 import { adviceText, meaningText, titleText } from './event-text.ts';
 
-/** Props of {@link EventReference}. */
 export interface EventReferenceProps {
   readonly id: ReferenceId;
   readonly onClose: () => void;

@@ -18,7 +18,6 @@ import {
   sourcesOf,
 } from './event-filter.ts';
 
-/** Props of {@link FilterDialog}. */
 export interface FilterDialogProps {
   readonly filter: EventFilter;
   /** The whole log: its sources, its days and its ends are what one can choose from. */
@@ -89,14 +88,16 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
           form={form}
           onChange={change}
           error={problemText('from')}
-          {...{ events, startsAtMs }}
+          events={events}
+          startsAtMs={startsAtMs}
         />
         <SpanEnd
           which="to"
           form={form}
           onChange={change}
           error={problemText('to', 'order')}
-          {...{ events, startsAtMs }}
+          events={events}
+          startsAtMs={startsAtMs}
         />
       </div>
     </Dialog>

@@ -9,7 +9,6 @@ import { type LogName, logs } from './event-rows.ts';
 import type { EventLogState } from './use-event-log.ts';
 import { propertiesItem, type ViewerDeeds } from './viewer-menus.ts';
 
-/** Props of {@link LogPane}. */
 export interface LogPaneProps {
   readonly node: string;
   readonly log: EventLogState;

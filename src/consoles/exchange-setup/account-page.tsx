@@ -10,7 +10,6 @@ import type { WizardState } from '../shared/wizard-machine.ts';
 import type { SetupForm } from './setup-form.ts';
 import { asksForAccount, newSetup, type SetupPage } from './setup-wizard-model.ts';
 
-/** Props of {@link AccountPage}. */
 export interface AccountPageProps {
   readonly world: World;
   readonly form: SetupForm;

@@ -15,7 +15,6 @@ import {
   setupComponents,
 } from './setup-form.ts';
 
-/** Props of {@link ComponentPage}. */
 export interface ComponentPageProps {
   readonly form: SetupForm;
   readonly onChange: (form: SetupForm) => void;

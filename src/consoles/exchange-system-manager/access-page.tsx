@@ -6,7 +6,6 @@ import { Button, CheckBox, GroupBox, MessageBox } from '#ui';
 import { reasonText } from '../shared/reason-text.ts';
 import type { Commands } from '../shared/use-commands.tsx';
 
-/** Props of {@link AccessPage}. */
 export interface AccessPageProps {
   readonly evs: ExchangeVirtualServer;
   readonly world: World;

@@ -84,7 +84,11 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
         }
         second={
           <PlacePane
-            {...{ world, place, rows, selected, menuOf }}
+            world={world}
+            place={place}
+            rows={rows}
+            selected={selected}
+            menuOf={menuOf}
             open={setDialog}
             onSelect={setSelected}
             onOpen={go}
@@ -95,7 +99,14 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
         <OrganizationSheet showsAdminGroups={showsAdminGroups} onShow={showAdminGroups} onClose={close} />
       ) : null}
       {dialog === null ? null : (
-        <ManagerDialog {...{ dialog, world, node, commands, open: setDialog }} onClose={close} />
+        <ManagerDialog
+          dialog={dialog}
+          world={world}
+          node={node}
+          commands={commands}
+          open={setDialog}
+          onClose={close}
+        />
       )}
     </ConsoleFrame>
   );

@@ -9,7 +9,6 @@ import { MoveQuestion } from './move-question.tsx';
 import { newGroupCommand } from './store-forms.ts';
 import { WarningNotes } from './warning-notes.tsx';
 
-/** Props of {@link GroupSheet}. */
 export interface GroupSheetProps {
   readonly evs: ExchangeVirtualServer;
   /** Null for one that is to be made. */

@@ -7,7 +7,6 @@ import { Button, GroupBox, ProgressBar } from '#ui';
 import type { OpenDialog } from './manager-menu.ts';
 import type { Place } from './places.ts';
 
-/** Props of {@link MailboxesPage}. */
 export interface MailboxesPageProps {
   readonly world: World;
   readonly place: Place;

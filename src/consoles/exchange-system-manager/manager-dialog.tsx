@@ -16,7 +16,10 @@ export function ManagerDialog(props: ManagerDialogProps): ReactNode {
   const { dialog, world, node, commands, open, onClose } = props;
   const { kind, place } = dialog;
   const work = sharedWork.find((one) => one === kind);
-  if (work !== undefined) return <RoleSheet {...{ work, place, world, node, commands, onClose }} />;
+  if (work !== undefined)
+    return (
+      <RoleSheet work={work} place={place} world={world} node={node} commands={commands} onClose={onClose} />
+    );
   const evs = evsNamed(world, place.server);
   if (evs === undefined) return null;
   const group = storageGroupNamed(evs, place.storageGroup) ?? null;
@@ -29,7 +32,9 @@ export function ManagerDialog(props: ManagerDialogProps): ReactNode {
   const made = (store: string) => open({ kind: 'mountNow', place: { ...place, store } });
   if (kind === 'newStore' || kind === 'newPublicStore') {
     const storeKind = kind === 'newStore' ? 'mailbox' : 'public';
-    return <StoreSheet {...common} {...{ evs, group, storeKind }} store={null} onMade={made} />;
+    return (
+      <StoreSheet {...common} evs={evs} group={group} storeKind={storeKind} store={null} onMade={made} />
+    );
   }
   if (kind === 'deleteGroup') return <AskBox {...props} question="deleteGroup" />;
   const placed = storeNamed(evs, place.storageGroup, place.store);
@@ -38,7 +43,10 @@ export function ManagerDialog(props: ManagerDialogProps): ReactNode {
     return (
       <StoreSheet
         {...common}
-        {...{ evs, group, store: placed.store, storeKind: placed.store.storeKind }}
+        evs={evs}
+        group={group}
+        store={placed.store}
+        storeKind={placed.store.storeKind}
         onMade={made}
       />
     );

@@ -4,7 +4,6 @@ import type { Verdict } from '#domain';
 import { MessageBox } from '#ui';
 import { warningTexts } from '../shared/reason-text.ts';
 
-/** Props of {@link MoveQuestion}. */
 export interface MoveQuestionProps {
   readonly title: string;
   /** The engine's answer to the command that would move the files. */

@@ -26,7 +26,6 @@ import {
 } from './move-form.ts';
 import type { Place } from './places.ts';
 
-/** Props of {@link MoveWizard}. */
 export interface MoveWizardProps {
   readonly place: Place;
   /** How many mailboxes there are. */

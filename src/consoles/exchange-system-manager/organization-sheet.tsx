@@ -4,7 +4,6 @@ import { CheckBox, PropertySheet } from '#ui';
 import { useTexts } from './manager-texts.ts';
 import { placeOf } from './places.ts';
 
-/** Props of {@link OrganizationSheet}. */
 export interface OrganizationSheetProps {
   readonly showsAdminGroups: boolean;
   readonly onShow: (showsAdminGroups: boolean) => void;

@@ -9,7 +9,6 @@ import { AccessPage } from './access-page.tsx';
 import { useTexts } from './manager-texts.ts';
 import { WarningNotes } from './warning-notes.tsx';
 
-/** Props of {@link ProtocolSheet}. */
 export interface ProtocolSheetProps {
   readonly evs: ExchangeVirtualServer;
   readonly protocol: MailProtocol;
@@ -56,7 +55,14 @@ export function ProtocolSheet({
     id: 'access',
     label: t('protocolSheet.access'),
     content: (
-      <AccessPage {...{ evs, world, node, commands, requiresSsl }} onChange={setRequiresSsl}>
+      <AccessPage
+        evs={evs}
+        world={world}
+        node={node}
+        commands={commands}
+        requiresSsl={requiresSsl}
+        onChange={setRequiresSsl}
+      >
         <WarningNotes verdict={verdict} isShown={isSecured} />
       </AccessPage>
     ),
@@ -76,7 +82,15 @@ export function ProtocolSheet({
           id: 'general',
           label: t('general'),
           content: (
-            <GeneralPage {...{ evs, protocol, world, unassigned, setUnassigned, log, setLog }}>
+            <GeneralPage
+              evs={evs}
+              protocol={protocol}
+              world={world}
+              unassigned={unassigned}
+              setUnassigned={setUnassigned}
+              log={log}
+              setLog={setLog}
+            >
               <WarningNotes verdict={verdict} isShown={isMoved || isLogged} />
             </GeneralPage>
           ),

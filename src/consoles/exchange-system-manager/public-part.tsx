@@ -22,7 +22,11 @@ export function usePublicServer({ evs, group, store, world, node, commands }: St
     if (store === null || store.storeKind === 'public' || server === now) return true;
     const command: CommandOf<'setDefaultPublicStore'> = {
       type: 'setDefaultPublicStore',
-      ...{ node, server: evs.name, storageGroup: group.name, store: store.name, publicServer: server },
+      node,
+      server: evs.name,
+      storageGroup: group.name,
+      store: store.name,
+      publicServer: server,
     };
     return commands.submit(command).ok;
   };

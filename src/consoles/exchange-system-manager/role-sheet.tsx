@@ -20,7 +20,6 @@ export const sharedWork = [
 /** One of them. */
 export type SharedWork = (typeof sharedWork)[number];
 
-/** Props of {@link RoleSheet}. */
 export interface RoleSheetProps {
   readonly work: SharedWork;
   readonly place: Place;

@@ -8,7 +8,6 @@ import type { Commands } from '../shared/use-commands.tsx';
 import { useTexts } from './manager-texts.ts';
 import { WarningNotes } from './warning-notes.tsx';
 
-/** Props of {@link ServerSheet}. */
 export interface ServerSheetProps {
   readonly evs: ExchangeVirtualServer;
   readonly world: World;

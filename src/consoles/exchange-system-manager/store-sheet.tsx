@@ -60,7 +60,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
           {
             id: 'general',
             label: t('general'),
-            content: <GeneralPage {...props} {...{ rename, chosen }} name={fields.name} />,
+            content: <GeneralPage {...props} rename={rename} chosen={chosen} name={fields.name} />,
           },
           {
             id: 'database',

@@ -82,10 +82,28 @@ export function GoExchange(props: ConsoleProps): ReactNode {
         secondLabel={t('details')}
         initialShare={0.28}
         first={<Tree nodes={tree} selectedId={at.id} onSelect={go} contextMenu={menuOfBranch} />}
-        second={<Details id={at.id} {...{ world, place, lines, chosen, menuOf, onOpen, onSelect }} />}
+        second={
+          <Details
+            id={at.id}
+            world={world}
+            place={place}
+            lines={lines}
+            chosen={chosen}
+            menuOf={menuOf}
+            onOpen={onOpen}
+            onSelect={onSelect}
+          />
+        }
       />
       {dialog === null || computer === undefined ? null : (
-        <ServerDialog {...dialog} {...{ world, computer, commands, onMade }} onClose={() => open(null)} />
+        <ServerDialog
+          {...dialog}
+          world={world}
+          computer={computer}
+          commands={commands}
+          onMade={onMade}
+          onClose={() => open(null)}
+        />
       )}
     </ConsoleFrame>
   );

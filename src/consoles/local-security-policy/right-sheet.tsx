@@ -9,7 +9,6 @@ import { domainPrincipals, shownPrincipal, typedPrincipal } from '../shared/prin
 import type { Commands } from '../shared/use-commands.tsx';
 import { rightCommand } from './user-rights.ts';
 
-/** Props of {@link RightSheet}. */
 export interface RightSheetProps {
   readonly world: World;
   readonly computer: ComputerNode;

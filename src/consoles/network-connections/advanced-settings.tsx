@@ -6,7 +6,6 @@ import type { Commands } from '../shared/use-commands.tsx';
 import { moved, orderCommand } from './binding-order.ts';
 import type { ConnectionRow } from './connection-list.ts';
 
-/** Props of {@link AdvancedSettings}. */
 export interface AdvancedSettingsProps {
   readonly node: string;
   /** In the order in which they are bound now. */

@@ -6,7 +6,6 @@ import { IpSettings } from './ip-settings.tsx';
 import { commandOf, type TcpipForm } from './tcpip-form.ts';
 import { WinsServers } from './wins-servers.tsx';
 
-/** Props of {@link AdvancedTcpip}. */
 export interface AdvancedTcpipProps {
   readonly form: TcpipForm;
   /** What the command would answer to these settings. */

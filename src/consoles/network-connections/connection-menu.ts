@@ -37,7 +37,9 @@ export function connectionMenu({ row, node, commands, t, open }: ConnectionMenu)
   const isDisabled = row?.status === 'disabled';
   const adapter = row?.adapter ?? '';
   const command: CommandOf<'setConnectionEnabled'> = {
-    ...{ type: 'setConnectionEnabled', node, adapter },
+    type: 'setConnectionEnabled',
+    node,
+    adapter,
     enabled: isDisabled,
   };
   const none = row === null ? t('network.menu.chooseFirst') : '';

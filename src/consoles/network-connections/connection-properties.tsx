@@ -6,7 +6,6 @@ import type { ConnectionRow } from './connection-list.ts';
 import { commandOf, formOf, isChanged, type TcpipForm } from './tcpip-form.ts';
 import { TcpipProperties } from './tcpip-properties.tsx';
 
-/** Props of {@link ConnectionProperties}. */
 export interface ConnectionPropertiesProps {
   readonly node: string;
   readonly row: ConnectionRow;

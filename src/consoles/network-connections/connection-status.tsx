@@ -7,7 +7,6 @@ import { Button, Dialog, TabPages } from '#ui';
 import { FactGroup, type FactLines } from '../shared/facts.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 
-/** Props of {@link ConnectionStatusDialog}. */
 export interface ConnectionStatusProps {
   readonly world: World;
   readonly node: string;

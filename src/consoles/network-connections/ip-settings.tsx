@@ -5,7 +5,6 @@ import { GroupBox, IpAddressField } from '#ui';
 import { AddressList } from '../shared/address-list.tsx';
 import { addressList, type TcpipForm, withAddresses } from './tcpip-form.ts';
 
-/** Props of {@link IpSettings}. */
 export interface IpSettingsProps {
   readonly form: TcpipForm;
   /** What the command would answer to these settings. */

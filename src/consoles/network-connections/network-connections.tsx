@@ -36,7 +36,9 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
   const actionsFor = (id: string | null): readonly MenuEntry[] =>
     connectionMenu({
       row: rows.find((row) => row.id === id) ?? null,
-      ...{ node, commands, t },
+      node,
+      commands,
+      t,
       open: (kind) => {
         if (id !== null) kind === 'status' ? setStatus(id) : setDialog({ kind, id });
       },
@@ -74,7 +76,10 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
         emptyText={t('network.empty')}
       />
       <Status
-        {...{ world, node, commands, open: setDialog }}
+        world={world}
+        node={node}
+        commands={commands}
+        open={setDialog}
         row={rows.find(({ id }) => id === status)}
         onClose={() => setStatus(null)}
       />
@@ -109,7 +114,9 @@ function advancedMenu(
   open: (kind: 'bindings' | 'teaming') => void,
 ): OtherMenu {
   const entry = (id: 'bindings' | 'teaming', label: string) => ({
-    ...{ id, label, isDisabled },
+    id,
+    label,
+    isDisabled,
     onAction: () => open(id),
   });
   const entries = [
@@ -132,7 +139,10 @@ function Status(props: {
   if (row === undefined) return null;
   return (
     <ConnectionStatusDialog
-      {...{ world, node, row, onClose }}
+      world={world}
+      node={node}
+      row={row}
+      onClose={onClose}
       onProperties={() => open({ kind: 'properties', id: row.id })}
       onRepair={() => open({ kind: 'repair', id: row.id })}
       onDisable={() => {

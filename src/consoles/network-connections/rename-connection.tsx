@@ -6,7 +6,6 @@ import type { Commands } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 import { commandOf, formOf } from './tcpip-form.ts';
 
-/** Props of {@link RenameConnection}. */
 export interface RenameConnectionProps {
   readonly node: string;
   readonly row: ConnectionRow;

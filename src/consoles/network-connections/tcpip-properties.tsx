@@ -6,7 +6,6 @@ import { reasonText, warningTexts } from '../shared/reason-text.ts';
 import { AdvancedTcpip } from './advanced-tcpip.tsx';
 import { changeForm, prefillMask, type TcpipForm } from './tcpip-form.ts';
 
-/** Props of {@link TcpipProperties}. */
 export interface TcpipPropertiesProps {
   readonly form: TcpipForm;
   /** What the command would answer to these settings. */

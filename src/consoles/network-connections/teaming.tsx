@@ -6,7 +6,6 @@ import { reasonText } from '../shared/reason-text.ts';
 import type { Commands } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 
-/** Props of {@link Teaming}. */
 export interface TeamingProps {
   readonly node: string;
   readonly rows: readonly ConnectionRow[];

@@ -5,7 +5,6 @@ import { Button, Dialog, IpAddressField, ListBox } from '#ui';
 import { reasonText } from '../shared/reason-text.ts';
 import { canShift, shifted, type WinsList, withEdited, withoutSelected, withServer } from './wins-list.ts';
 
-/** Props of {@link WinsServers}. */
 export interface WinsServersProps {
   readonly servers: readonly string[];
   /** What the command would answer to this server. */

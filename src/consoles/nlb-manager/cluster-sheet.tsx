@@ -7,7 +7,6 @@ import type { Commands } from '../shared/use-commands.tsx';
 import { AddressesPage } from './parameters-page.tsx';
 import { PortRules } from './port-rules.tsx';
 
-/** Props of {@link ClusterSheet}. */
 export interface ClusterSheetProps {
   readonly nlb: NlbCluster;
   readonly commands: Commands;

@@ -5,7 +5,6 @@ import { nlbHostNamed } from '#domain/selectors';
 import { Button, Dialog, TextField } from '#ui';
 import { connectTo } from './nlb-form.ts';
 
-/** Props of {@link ConnectDialog}. */
 export interface ConnectDialogProps {
   readonly world: World;
   /** The computer is a host: its cluster comes into the tree. */

@@ -7,7 +7,6 @@ import { reasonText } from '../shared/reason-text.ts';
 import type { Commands } from '../shared/use-commands.tsx';
 import { commonRules, type PortsRow, portsCommand } from './host-share.ts';
 
-/** Props of {@link ControlPorts}. */
 export interface ControlPortsProps {
   readonly nlb: NlbCluster;
   /** One host, or all of the cluster. */

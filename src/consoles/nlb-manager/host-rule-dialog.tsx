@@ -6,7 +6,6 @@ import type { Commands } from '../shared/use-commands.tsx';
 import { type HostRule, type HostShare, shareCommand } from './host-share.ts';
 import { RuleFields } from './rule-fields.tsx';
 
-/** Props of {@link HostRuleDialog}. */
 export interface HostRuleDialogProps {
   /** The rule with the part as the sheet has it, not yet in force. */
   readonly row: HostRule;

@@ -8,7 +8,6 @@ import { HostRuleDialog } from './host-rule-dialog.tsx';
 import { type HostRule, type HostShare, hostRules, shareBarred, shareCommand } from './host-share.ts';
 import { ruleColumns } from './port-rules.tsx';
 
-/** Props of {@link HostSheet}. */
 export interface HostSheetProps {
   readonly world: World;
   readonly nlb: NlbCluster;

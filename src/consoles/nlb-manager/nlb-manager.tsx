@@ -41,7 +41,10 @@ export function NlbManager({ session, world }: ConsoleProps): ReactNode {
   const hosts = (nlb?.hosts ?? []).map((host) => hostRow(world, host));
   const chosen = hosts.find(({ id }) => id === selected);
   const menus = {
-    ...{ world, commands, t, begin: setDeed },
+    world,
+    commands,
+    t,
+    begin: setDeed,
     isShown: nlb !== undefined,
     removeFromView: () => setRemoved(true),
     ask: (nodes: readonly string[]) =>
@@ -236,7 +239,8 @@ function Deed(props: {
       <HostSheet {...{ ...props, world, host, node }} />
     );
   }
-  if (deed.kind === 'clusterPorts') return <ClusterPorts {...{ world, commands, onClose }} />;
+  if (deed.kind === 'clusterPorts')
+    return <ClusterPorts world={world} commands={commands} onClose={onClose} />;
   if (deed.kind !== 'properties')
     return (
       <NlbWizard
@@ -261,5 +265,14 @@ function ClusterPorts(props: {
   if (world.nlb === undefined) return null;
   const { nlb } = world;
   const { hosts, name } = nlb;
-  return <ControlPorts {...{ nlb, hosts, name, commands, onClose }} nodes={hostNames(world)} />;
+  return (
+    <ControlPorts
+      nlb={nlb}
+      hosts={hosts}
+      name={name}
+      commands={commands}
+      onClose={onClose}
+      nodes={hostNames(world)}
+    />
+  );
 }

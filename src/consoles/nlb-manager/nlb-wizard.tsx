@@ -9,7 +9,6 @@ import { clusterCommand, clusterWizard, hostCommand, hostWizard, type NlbPage, n
 import { AddressesPage, ParametersPage } from './parameters-page.tsx';
 import { PortRules } from './port-rules.tsx';
 
-/** Props of {@link NlbWizard}. */
 export interface NlbWizardProps {
   /** A new cluster with its first host, or one more host. */
   readonly kind: 'cluster' | 'host';

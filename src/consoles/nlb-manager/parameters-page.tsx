@@ -54,7 +54,6 @@ export function ParametersPage({ fields, change }: NlbPageProps): ReactNode {
   );
 }
 
-/** Props of {@link AddressesPage}. */
 export interface AddressesPageProps {
   /** The first address, which belongs to the parameters of the cluster. */
   readonly first: BoundAddress;

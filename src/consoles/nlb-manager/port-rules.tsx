@@ -5,7 +5,6 @@ import { defaultPortRule } from '#domain/selectors';
 import { Button, Dialog, type ListColumn, ListView } from '#ui';
 import { RuleFields } from './rule-fields.tsx';
 
-/** Props of {@link PortRules}. */
 export interface PortRulesProps {
   readonly rules: readonly NlbPortRule[];
   readonly onChange: (rules: readonly NlbPortRule[]) => void;

@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import type { NlbPortRule } from '#domain';
 import { NumberField, RadioGroup, Select } from '#ui';
 
-/** Props of {@link RuleFields}. */
 export interface RuleFieldsProps {
   readonly rule: NlbPortRule;
   /** Without it the fields only show what all hosts share. */

@@ -8,7 +8,6 @@ import { DependenciesPage, LogOnPage, RecoveryPage } from './service-pages.tsx';
 import type { ServiceRow } from './service-rows.ts';
 import { controlReason } from './service-texts.ts';
 
-/** Props of {@link ServiceProperties}. */
 export interface ServicePropertiesProps {
   readonly row: ServiceRow;
   /** All services of the computer, for the names of those that depend on each other. */

@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import { MenuBar, type MenuEntry, useCloseWindow, useRefresh } from '#ui';
 import { accessKeys } from './access-keys.ts';
 
-/** Props of {@link ActionMenuBar}. */
 export interface ActionMenuBarProps {
   readonly id: string;
   readonly label: string;

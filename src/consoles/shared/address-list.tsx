@@ -5,7 +5,6 @@ import { Button, Dialog, IpAddressField, ListBox } from '#ui';
 import { classMask } from './class-mask.ts';
 import { reasonText } from './reason-text.ts';
 
-/** Props of {@link AddressList}. */
 export interface AddressListProps {
   readonly label: string;
   readonly addresses: readonly BoundAddress[];

@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import { Button, Dialog, RadioGroup, TextField } from '#ui';
 import type { Search } from './find-in.ts';
 
-/** Props of {@link FindDialog}. */
 export interface FindDialogProps {
   readonly title: string;
   /** What is looked through. */

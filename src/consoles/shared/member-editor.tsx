@@ -5,7 +5,6 @@ import type { MemberCommand } from './member-changes.ts';
 import { reasonText } from './reason-text.ts';
 import type { Commands } from './use-commands.tsx';
 
-/** Props of {@link MemberEditor}. */
 export interface MemberEditorProps {
   readonly label: string;
   /** As they are in the world. */

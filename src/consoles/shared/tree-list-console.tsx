@@ -13,7 +13,6 @@ import {
 } from '#ui';
 import { ActionMenuBar } from './action-menu-bar.tsx';
 
-/** Props of {@link TreeListConsole}. */
 export interface TreeListConsoleProps<Row extends { readonly id: string; readonly icon: IconName }> {
   readonly treeLabel: string;
   readonly nodes: readonly TreeNode[];

@@ -4,7 +4,6 @@ import { Button, Dialog, GroupBox, MessageBox, RadioGroup, TextField } from '#ui
 import type { Commands } from '../shared/use-commands.tsx';
 import { joinCommand, workgroupName } from './computer-name.ts';
 
-/** Props of {@link NameChanges}. */
 export interface NameChangesProps {
   readonly node: string;
   /** The domain's full name, for the welcome. */

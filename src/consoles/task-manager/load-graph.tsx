@@ -6,7 +6,6 @@ const COLUMNS = 10;
 const ROWS = 5;
 const SEGMENTS = 16;
 
-/** Props of {@link LoadGraph}. */
 export interface LoadGraphProps {
   /** What the picture says, in words. */
   readonly text: string;
@@ -30,7 +29,6 @@ export function LoadGraph({ text, points, frame }: LoadGraphProps): ReactNode {
   );
 }
 
-/** Props of {@link LoadMeter}. */
 export interface LoadMeterProps {
   readonly label: string;
   /** 0 to 1. */

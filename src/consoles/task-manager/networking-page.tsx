@@ -8,7 +8,6 @@ import { LoadGraph } from './load-graph.tsx';
 import { HISTORY_SPAN_MS, type LoadSample, pointsOf } from './load-history.ts';
 import { graphText, percent, type TaskText } from './load-texts.ts';
 
-/** Props of {@link NetworkingPage}. */
 export interface NetworkingPageProps {
   readonly node: string;
   readonly connections: readonly ConnectionLoad[];

@@ -8,7 +8,6 @@ import { LoadGraph, LoadMeter } from './load-graph.tsx';
 import { HISTORY_SPAN_MS, type LoadSample, pointsOf } from './load-history.ts';
 import { graphText, kilobytes, megabytes, percent, type TaskText } from './load-texts.ts';
 
-/** Props of {@link PerformancePage}. */
 export interface PerformancePageProps {
   readonly load: ComputerLoad;
   readonly users: readonly ConnectedUsers[];

@@ -6,7 +6,6 @@ import { Button, type ListColumn, ListView, type MenuEntry, MessageBox, useClose
 import { unendable } from './end-process.ts';
 import { kilobytes, type TaskText } from './load-texts.ts';
 
-/** Props of {@link ProcessesPage}. */
 export interface ProcessesPageProps {
   readonly node: string;
   readonly processes: readonly Process[];

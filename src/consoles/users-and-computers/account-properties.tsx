@@ -13,7 +13,6 @@ import { groupName, membershipCommand } from './memberships.ts';
 import { PasswordOptions } from './password-options.tsx';
 import { passwordProblem } from './user-form.ts';
 
-/** Props of {@link AccountProperties}. */
 export interface AccountPropertiesProps {
   readonly account: Account;
   readonly domain: string;

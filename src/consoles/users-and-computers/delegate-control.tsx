@@ -7,7 +7,6 @@ import { domainPrincipals, shownPrincipal, typedPrincipal } from '../shared/prin
 import { reasonText } from '../shared/reason-text.ts';
 import type { Commands } from '../shared/use-commands.tsx';
 
-/** Props of {@link DelegateControl}. */
 export interface DelegateControlProps {
   readonly world: World;
   readonly commands: Commands;

@@ -10,7 +10,6 @@ import type { Commands } from '../shared/use-commands.tsx';
 import { DelegateControl } from './delegate-control.tsx';
 import { type DelegationPage, delegationChanges, withoutRole, withRole } from './delegation.ts';
 
-/** Props of {@link DelegationWizard}. */
 export interface DelegationWizardProps {
   readonly world: World;
   readonly commands: Commands;

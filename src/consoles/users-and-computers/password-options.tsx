@@ -5,7 +5,6 @@ import { CheckBox } from '#ui';
 
 type Options = Pick<Account, 'mustChangePassword' | 'passwordNeverExpires'>;
 
-/** Props of {@link PasswordOptions}. */
 export interface PasswordOptionsProps {
   readonly options: Options;
   readonly change: (patch: Partial<Options>) => void;

@@ -4,7 +4,6 @@ import type { Account, CommandOf } from '#domain';
 import { Button, CheckBox, Dialog, MessageBox, PasswordField } from '#ui';
 import type { Commands } from '../shared/use-commands.tsx';
 
-/** Props of {@link ResetPassword}. */
 export interface ResetPasswordProps {
   readonly account: Account;
   readonly commands: Commands;

@@ -16,7 +16,6 @@ import {
 } from './user-form.ts';
 import { newUser, type UserPage, userWizard } from './user-wizard-model.ts';
 
-/** Props of {@link UserWizard}. */
 export interface UserWizardProps {
   readonly domain: string;
   readonly netbiosName: string;

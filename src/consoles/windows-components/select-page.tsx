@@ -4,7 +4,6 @@ import type { ComputerNode, WindowsComponent } from '#domain';
 import { CheckBox } from '#ui';
 import { changedChoice, componentGroups, hasAllComponents } from './component-choice.ts';
 
-/** Props of {@link SelectPage}. */
 export interface SelectPageProps {
   readonly node: ComputerNode;
   readonly chosen: readonly WindowsComponent[];

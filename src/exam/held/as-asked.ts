@@ -41,7 +41,8 @@ export function asAsked(item: PracticeItem, id: string, salt: number): PracticeI
     objective: item.objective,
     ...(item.screen === undefined ? {} : { screen: item.screen }),
     options: options.map(({ at }, place) => ({
-      ...{ id: letterOf(place), isRight: false },
+      id: letterOf(place),
+      isRight: false,
       ...(at === undefined ? {} : { at }),
     })),
     text: Object.fromEntries(texts),

@@ -10,8 +10,16 @@ import { netTime } from './time.ts';
 
 /** Services that every server runs. */
 const usualServices = [
-  ...['COM+ Event System', 'Computer Browser', 'DNS Client', 'Event Log', 'Net Logon', 'Network Connections'],
-  ...['Plug and Play', 'Remote Procedure Call (RPC)', 'Server', 'Workstation'],
+  'COM+ Event System',
+  'Computer Browser',
+  'DNS Client',
+  'Event Log',
+  'Net Logon',
+  'Network Connections',
+  'Plug and Play',
+  'Remote Procedure Call (RPC)',
+  'Server',
+  'Workstation',
 ];
 const exchangeServices = ['Microsoft Exchange System Attendant', 'Microsoft Exchange Information Store'];
 

@@ -21,13 +21,12 @@ export async function makeExam(
   const paper = fullPaper(source, wanted.examId);
   if (paper === null) throw new Refusal(404, 'noExam', wanted.examId);
   const settings = {
-    ...{
-      title: wanted.title,
-      levelId: wanted.examId,
-      levelHash: '',
-      levelTitles: titlesOf(paper.exam.text),
-    },
-    ...{ seeds: wanted.draw, clock: 'own' as const },
+    title: wanted.title,
+    levelId: wanted.examId,
+    levelHash: '',
+    levelTitles: titlesOf(paper.exam.text),
+    seeds: wanted.draw,
+    clock: 'own' as const,
     exam: { keptUntil: wanted.until + wanted.keptDays * DAY_MS },
   };
   const id = newId();
@@ -74,7 +73,9 @@ export async function examOverview(
   const { title, from, until, password, draw } = settings;
   return {
     facts: { title, exam, from, until, password, draw },
-    ...{ pin, clock: exams.now(), candidates },
+    pin,
+    clock: exams.now(),
+    candidates,
     isLocked: isLocked === true,
     isReviewHeld: await exams.isReviewHeld(id),
     appeals: await exams.store.appeals(id),

@@ -90,7 +90,9 @@ export class ExamStore {
   async addExam(classId: string, settings: NewHeldExam, paper: string): Promise<void> {
     await this.database.all(
       'insert into exams values ($1, $2, $3) on conflict do nothing',
-      ...[classId, JSON.stringify(settings), paper],
+      classId,
+      JSON.stringify(settings),
+      paper,
     );
   }
 
@@ -172,7 +174,11 @@ export class ExamStore {
         'exam_runs',
         ['seat', 'room', 'late', 'class', 'arrived', 'run'],
         Object.entries(rooms).map(([room, run]) => [
-          ...[seat, room, isLate ? 1 : 0, classId, arrived],
+          seat,
+          room,
+          isLate ? 1 : 0,
+          classId,
+          arrived,
           JSON.stringify(run),
         ]),
         'on conflict (seat, room, late) do update set arrived = excluded.arrived, run = excluded.run',
@@ -212,7 +218,10 @@ export class ExamStore {
   async withdraw(classId: string, task: string, why: string, made: number): Promise<void> {
     await this.database.all(
       'insert into exam_withdrawn values ($1, $2, $3, $4) on conflict do nothing',
-      ...[classId, task, made, why],
+      classId,
+      task,
+      made,
+      why,
     );
   }
 
@@ -224,7 +233,11 @@ export class ExamStore {
   ): Promise<boolean> {
     const rows = await this.database.all(
       'insert into exam_appeals values ($1, $2, $3, $4, $5, null) on conflict do nothing returning seat',
-      ...[seat, task, classId, made, said],
+      seat,
+      task,
+      classId,
+      made,
+      said,
     );
     return rows.length === 1;
   }
@@ -275,7 +288,13 @@ export class ExamStore {
   ): Promise<void> {
     await this.database.all(
       'insert into exam_results values ($1, $2, $3, $4, $5, $6, $7) on conflict do nothing',
-      ...[seat, version, classId, code, made, basis, JSON.stringify(evidence)],
+      seat,
+      version,
+      classId,
+      code,
+      made,
+      basis,
+      JSON.stringify(evidence),
     );
   }
 }

@@ -74,10 +74,16 @@ function logIn(settings: LtiSettings, secret: string, fields: Fields, reply: Fas
   return new BrowserBinding(settings.address).start(reply, (nonce) => {
     const address = new URL(found.login);
     const asked = {
-      ...{ scope: 'openid', response_type: 'id_token', response_mode: 'form_post', prompt: 'none' },
-      ...{ client_id: found.clientId, redirect_uri: toolAddresses(settings).launch, login_hint: hint },
+      scope: 'openid',
+      response_type: 'id_token',
+      response_mode: 'form_post',
+      prompt: 'none',
+      client_id: found.clientId,
+      redirect_uri: toolAddresses(settings).launch,
+      login_hint: hint,
       ...(messageHint === undefined ? {} : { lti_message_hint: messageHint }),
-      ...{ nonce, state: newState(secret, found, nonce) },
+      nonce,
+      state: newState(secret, found, nonce),
     };
     for (const [name, text] of Object.entries(asked)) address.searchParams.set(name, text);
     return address.href;

@@ -43,7 +43,8 @@ export class LtiStore {
     await this.database.all('delete from lti_nonces where until < $1', Date.now());
     const rows = await this.database.all(
       'insert into lti_nonces values ($1, $2) on conflict do nothing returning nonce',
-      ...[nonce, until],
+      nonce,
+      until,
     );
     return rows.length === 1;
   }
@@ -121,14 +122,20 @@ export class LtiStore {
   async keepSent(seat: string, sent: string, lineItem: string | null = null): Promise<void> {
     await this.database.all(
       'update lti_seats set sent = $2 where seat = $1 and line_item = coalesce($3, line_item)',
-      ...[seat, sent, lineItem],
+      seat,
+      sent,
+      lineItem,
     );
   }
 
   async keepRejection({ seat, lineItem, result, rejections }: LtiSeat, retryAt: number): Promise<void> {
     await this.database.all(
       'update lti_seats set rejections = $4, retry_at = $5 where seat = $1 and line_item = $2 and result = $3',
-      ...[seat, lineItem, result, rejections + 1, retryAt],
+      seat,
+      lineItem,
+      result,
+      rejections + 1,
+      retryAt,
     );
   }
 }

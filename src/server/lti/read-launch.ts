@@ -45,7 +45,10 @@ const text = z.catch(z.optional(z.string()), undefined);
 
 const launchSchema = z.object({
   nonce: z.string().check(z.minLength(1), z.maxLength(200)),
-  ...{ sub: text, name: text, given_name: text, family_name: text },
+  sub: text,
+  name: text,
+  given_name: text,
+  family_name: text,
   type: z.literal('LtiResourceLinkRequest'),
   version: z.literal('1.3.0'),
   deployment: z.string(),
@@ -174,7 +177,10 @@ export async function readLaunch(
     );
   if (sub === '') throw new NoLaunch('noLearner');
   return {
-    ...{ line, nonce, deployment, link },
+    line,
+    nonce,
+    deployment,
+    link,
     isLearner: isLearner(roles),
     learner: sub,
     name: names.name ?? [names.given_name, names.family_name].filter(Boolean).join(' '),

@@ -92,7 +92,10 @@ export class ClassStore {
   async addClass({ id, pin, created, settings }: ClassRecord): Promise<boolean> {
     const rows = await this.database.all(
       'insert into classes (id, pin, created, settings, orders) values ($1, $2, $3, $4, 0) on conflict do nothing returning id',
-      ...[id, pin, created, JSON.stringify(settings)],
+      id,
+      pin,
+      created,
+      JSON.stringify(settings),
     );
     return rows.length === 1;
   }
@@ -152,7 +155,10 @@ export class ClassStore {
     const rows = await this.database.all(
       `update seats set name = $3, called = $4 where id = $1
         and not exists (select 1 from seats where class = $2 and called = $4) returning id`,
-      ...[id, classId, name, name.toLowerCase()],
+      id,
+      classId,
+      name,
+      name.toLowerCase(),
     );
     return rows.length === 1;
   }
@@ -236,7 +242,8 @@ export class ClassStore {
   async ordersAfter(classId: string, n: number): Promise<readonly Order[]> {
     const rows = await this.database.all(
       'select * from orders where class = $1 and n > $2 order by n',
-      ...[classId, n],
+      classId,
+      n,
     );
     return rows.map(orderOf);
   }
@@ -293,7 +300,9 @@ export class ClassStore {
   async entries(seat: string, { attempt, seq }: Kept): Promise<readonly LogEntry[]> {
     const rows = await this.database.all(
       'select entries from pieces where seat = $1 and attempt = $2 and last > $3 order by first',
-      ...[seat, attempt, seq],
+      seat,
+      attempt,
+      seq,
     );
     // Resent chunks can overlap.
     const entries = rows
@@ -316,7 +325,9 @@ export class ClassStore {
   async pastStates(seat: string, from: number, before: number): Promise<readonly DeskState[]> {
     const rows = await this.database.all(
       'select body from past_states where seat = $1 and next > $2 and next <= $3 order by next',
-      ...[seat, from, before],
+      seat,
+      from,
+      before,
     );
     return rows.map((row) => parsed<DeskState>(row));
   }

@@ -9,7 +9,6 @@ export interface TextLine {
   readonly tone?: 'warning' | 'error' | undefined;
 }
 
-/** Props of {@link LineList}. */
 export interface LineListProps {
   readonly label: string;
   /** What the lines are written in, when that is not the language of the page. */

@@ -21,7 +21,6 @@ import { keyOf } from './key-of.ts';
 import { type ListColumn, type ListSort, type RowIcon, sortRows } from './list-model.ts';
 import { type HeadSize, useColumnSizes } from './use-column-sizes.ts';
 
-/** Props of {@link ListView}. */
 export interface ListViewProps<Row extends { readonly id: string }> {
   readonly label: string;
   readonly columns: readonly ListColumn<Row>[];

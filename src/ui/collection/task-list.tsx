@@ -17,7 +17,6 @@ export interface Task {
   readonly children?: readonly Task[];
 }
 
-/** Props of {@link TaskList}. */
 export interface TaskListProps {
   readonly label: string;
   readonly tasks: readonly Task[];

@@ -8,7 +8,6 @@ import { keyOf } from './key-of.ts';
 import type { TreeNode } from './tree-model.ts';
 import { TreeToggle } from './tree-toggle.tsx';
 
-/** Props of {@link TreeView}. */
 export interface TreeViewProps {
   readonly label: string;
   readonly nodes: readonly TreeNode[];

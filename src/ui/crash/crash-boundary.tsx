@@ -3,7 +3,6 @@ import { Component, createContext, type ReactNode } from 'react';
 /** How often the nearest boundary has drawn its view anew; what failed to load is tried again when this changes. */
 export const AttemptContext = createContext(0);
 
-/** Props of {@link CrashBoundary}. */
 export interface CrashBoundaryProps {
   /** What to show instead; `retry` draws the view anew. */
   readonly fallback: (retry: () => void, problem: unknown) => ReactNode;

@@ -19,7 +19,6 @@ import { useLastFocus } from '../window/use-last-focus.ts';
 import { isCovered, type Modals, useModals, usePageModals } from '../window/use-modals.ts';
 import { WindowContext, type WindowContextValue } from '../window/window-context.ts';
 
-/** Props of {@link Dialog}. */
 export interface DialogProps {
   readonly title: string;
   readonly icon?: ReactNode;

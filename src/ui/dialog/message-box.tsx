@@ -7,7 +7,6 @@ import { Dialog } from './dialog.tsx';
 export type MessageKind = 'info' | 'warning' | 'error' | 'question';
 export type MessageButton = 'ok' | 'cancel' | 'yes' | 'no';
 
-/** Props of {@link MessageBox}. */
 export interface MessageBoxProps {
   readonly kind: MessageKind;
   readonly title: string;

@@ -4,7 +4,6 @@ import { type PropertyTab, TabPages } from '../layout/tab-pages.tsx';
 import { useText } from '../use-text.ts';
 import { Dialog } from './dialog.tsx';
 
-/** Props of {@link PropertySheet}. */
 export interface PropertySheetProps {
   readonly title: string;
   readonly icon?: ReactNode;

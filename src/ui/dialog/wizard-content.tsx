@@ -9,7 +9,6 @@ import {
 import { fieldOf, fieldsIn, isTextPart, isTimeToComplain } from './touched-fields.ts';
 import { ComplaintContext } from './wizard-note.tsx';
 
-/** Props of {@link WizardContent}. */
 export interface WizardContentProps {
   readonly box: RefObject<HTMLDivElement | null>;
   readonly titleId: string;

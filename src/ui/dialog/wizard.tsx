@@ -7,7 +7,6 @@ import { WizardHeaderArt, WizardWatermark } from './wizard-art.tsx';
 import { WizardContent } from './wizard-content.tsx';
 import { neighbourPage, type WizardPage } from './wizard-model.ts';
 
-/** Props of {@link Wizard}. */
 export interface WizardProps {
   readonly title: string;
   readonly icon?: ReactNode;

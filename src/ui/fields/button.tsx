@@ -2,7 +2,6 @@ import { type ReactNode, useId } from 'react';
 import { classNames } from '../class-names.ts';
 import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 
-/** Props of {@link Button}. */
 export interface ButtonProps {
   readonly children: ReactNode;
   readonly onPress?: () => void;

@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { Checkbox } from 'react-aria-components';
 import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 
-/** Props of {@link CheckBox}. */
 export interface CheckBoxProps {
   readonly children: ReactNode;
   readonly isChecked: boolean;

@@ -7,7 +7,6 @@ import { FieldText } from './field-text.tsx';
 import { type Option, OptionRow } from './options.tsx';
 import { DropArrow } from './select.tsx';
 
-/** Props of {@link ComboBox}. */
 export interface ComboBoxProps extends FieldProps {
   readonly options: readonly Option[];
   /** The text, typed or chosen. */

@@ -5,7 +5,6 @@ import { addChosen, moveChosen, removeChosen } from './dual-list.ts';
 import { ListBox } from './list-box.tsx';
 import type { Option } from './options.tsx';
 
-/** Props of {@link DualListBox}. */
 export interface DualListBoxProps {
   /** Everything there is to choose from, chosen or not. */
   readonly options: readonly Option[];

@@ -4,7 +4,6 @@ import { bareLabel, endsItself } from './field-label.tsx';
 import { type FieldProps, fieldClass } from './field-props.ts';
 import { editOctet, joinOctets, type Octets, parseOctets } from './ip-address.ts';
 
-/** Props of {@link IpAddressField}. */
 export interface IpAddressFieldProps extends FieldProps {
   /** `''`, or four parts with three dots, unfinished ones too. Check with `isCompleteIp`. */
   readonly value: string;

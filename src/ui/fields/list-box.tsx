@@ -3,7 +3,6 @@ import { ListBox as AriaListBox, type Selection } from 'react-aria-components';
 import { endsItself } from './field-label.tsx';
 import { type Option, OptionRow } from './options.tsx';
 
-/** Props of {@link ListBox}. */
 export interface ListBoxProps {
   readonly label: string;
   readonly labelPlacement?: 'top' | 'hidden';

@@ -4,7 +4,6 @@ import { FieldLabel } from './field-label.tsx';
 import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
 import { FieldText } from './field-text.tsx';
 
-/** Props of {@link NumberField}. */
 export interface NumberFieldProps extends FieldProps {
   readonly value: number;
   readonly onChange?: (value: number) => void;

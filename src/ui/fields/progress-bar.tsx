@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { ProgressBar as AriaProgressBar, Label } from 'react-aria-components';
 
-/** Props of {@link ProgressBar}. */
 export interface ProgressBarProps {
   readonly label: string;
   readonly isLabelHidden?: boolean;

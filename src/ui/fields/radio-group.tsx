@@ -5,7 +5,6 @@ import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
 import { FieldText } from './field-text.tsx';
 import type { Option } from './options.tsx';
 
-/** Props of {@link RadioGroup}. */
 export interface RadioGroupProps extends FieldProps {
   readonly options: readonly Option[];
   readonly value: string | null;

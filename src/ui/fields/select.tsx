@@ -7,7 +7,6 @@ import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
 import { FieldText } from './field-text.tsx';
 import { type Option, OptionRow } from './options.tsx';
 
-/** Props of {@link Select}. */
 export interface SelectProps extends FieldProps {
   readonly options: readonly Option[];
   readonly value: string | null;

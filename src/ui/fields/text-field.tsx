@@ -4,7 +4,6 @@ import { FieldLabel } from './field-label.tsx';
 import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
 import { FieldText } from './field-text.tsx';
 
-/** Props of {@link TextField}. */
 export interface TextFieldProps extends FieldProps {
   readonly value: string;
   readonly onChange?: (value: string) => void;

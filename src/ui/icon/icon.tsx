@@ -5,7 +5,6 @@ import { type IconState, overlays } from './overlays.tsx';
 export type { IconName } from './glyphs.tsx';
 export type { IconState } from './overlays.tsx';
 
-/** Props of {@link Icon}. */
 export interface IconProps {
   readonly name: IconName;
   readonly state?: IconState | undefined;

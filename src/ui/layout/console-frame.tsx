@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 
-/** Props of {@link ConsoleFrame}. */
 export interface ConsoleFrameProps {
   readonly menuBar?: ReactNode;
   readonly toolBar?: ReactNode;

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 
-/** Props of {@link GroupBox}. */
 export interface GroupBoxProps {
   readonly label: string;
   readonly children: ReactNode;

@@ -3,7 +3,6 @@ import { useNarrow } from '../use-narrow.ts';
 import { useText } from '../use-text.ts';
 import { followPointer } from '../window/drag.ts';
 
-/** Props of {@link SplitPane}. */
 export interface SplitPaneProps {
   readonly first: ReactNode;
   readonly second: ReactNode;

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 
-/** Props of {@link StatusBar}. */
 export interface StatusBarProps {
   /** Texts of the sunken parts, left to right; the first takes the space that is left. */
   readonly parts: readonly ReactNode[];

@@ -8,7 +8,6 @@ export interface PropertyTab {
   readonly content: ReactNode;
 }
 
-/** Props of {@link TabPages}. */
 export interface TabPagesProps {
   /** Name of the row of tabs. */
   readonly label: string;

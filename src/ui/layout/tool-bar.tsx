@@ -15,7 +15,6 @@ export type ToolBarItem =
     }
   | { readonly id: string; readonly kind: 'separator' };
 
-/** Props of {@link ToolBar}. */
 export interface ToolBarProps {
   readonly label: string;
   readonly items: readonly ToolBarItem[];

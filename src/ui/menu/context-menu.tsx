@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import type { MenuEntry } from './menu-model.ts';
 import { useContextMenu } from './use-context-menu.tsx';
 
-/** Props of {@link ContextMenu}. */
 export interface ContextMenuProps {
   readonly entries: readonly MenuEntry[];
   /** Name of the menu for screen readers; "Context menu" when missing. */

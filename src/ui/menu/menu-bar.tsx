@@ -6,7 +6,6 @@ import { useWindowElement } from '../window/window-context.ts';
 import { AccessLabel, MenuList } from './menu-list.tsx';
 import type { MenuEntry, MenuItem } from './menu-model.ts';
 
-/** Props of {@link MenuBar}. */
 export interface MenuBarProps {
   /** The top menus, left to right; each has `children`. */
   readonly menus: readonly MenuItem[];

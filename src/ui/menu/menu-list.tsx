@@ -6,7 +6,6 @@ import { useNarrow } from '../use-narrow.ts';
 import { useText } from '../use-text.ts';
 import { isSeparator, itemForAccessKey, type MenuEntry, type MenuItem, splitLabel } from './menu-model.ts';
 
-/** Props of {@link MenuList}. */
 export interface MenuListProps {
   readonly entries: readonly MenuEntry[];
   readonly label: string;

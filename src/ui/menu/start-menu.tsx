@@ -6,7 +6,6 @@ import { useText } from '../use-text.ts';
 import { MenuList } from './menu-list.tsx';
 import type { MenuEntry } from './menu-model.ts';
 
-/** Props of {@link StartMenu}. */
 export interface StartMenuProps {
   readonly entries: readonly MenuEntry[];
   /** Name of the machine, drawn up the side band. */

@@ -3,7 +3,6 @@ import { Popover, type PopoverProps } from 'react-aria-components';
 import { classNames } from '../class-names.ts';
 import { DesktopContext } from '../window/desktop-context.ts';
 
-/** Props of {@link DesktopPopover}. */
 export interface DesktopPopoverProps extends Omit<PopoverProps, 'className' | 'boundaryElement'> {
   readonly className?: string;
 }

@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import type { Tone } from './tone.tsx';
 import { ToneSign } from './tone.tsx';
 
-/** Props of {@link Card}. */
 export interface CardProps {
   readonly title?: string;
   /** Level of the heading, default 3. */

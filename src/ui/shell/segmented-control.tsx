@@ -9,7 +9,6 @@ export interface Segment<Id extends string> {
   readonly isDisabled?: boolean;
 }
 
-/** Props of {@link SegmentedControl}. */
 export interface SegmentedControlProps<Id extends string> {
   readonly label: string;
   readonly segments: readonly Segment<Id>[];

@@ -29,7 +29,6 @@ export interface DesktopIcon {
   readonly onOpen: () => void;
 }
 
-/** Props of {@link Desktop}. */
 export interface DesktopProps {
   readonly manager: WindowManager;
   /** Name of the machine, e.g. `NODE1`. */

@@ -12,7 +12,6 @@ export interface TaskbarWindow {
   readonly isActive: boolean;
 }
 
-/** Props of {@link Taskbar}. */
 export interface TaskbarProps {
   readonly machineName: string;
   readonly startMenu: readonly MenuEntry[];

@@ -11,7 +11,6 @@ export interface WindowHelp {
   readonly onPress: () => void;
 }
 
-/** Props of {@link TitleBar}. */
 export interface TitleBarProps {
   readonly title: string;
   readonly titleId: string;

@@ -31,7 +31,10 @@ export const classroom: BenchSection = {
       {
         name: 'Median time without a line after a kill',
         value: quantile(result.outages, 0.5) / 1000,
-        ...{ unit: 's', limit: 2, sense: 'at most', detail: `${result.outages.length} lines cut` },
+        unit: 's',
+        limit: 2,
+        sense: 'at most',
+        detail: `${result.outages.length} lines cut`,
       },
     ];
   },

@@ -89,7 +89,9 @@ export class CrowdDesk {
 
   private tell(after: number): void {
     const entries = Array.from({ length: this.seq - after }, (_, index) => ({
-      ...{ seq: after + index + 1, at: 0, actor: 'trainee:1' },
+      seq: after + index + 1,
+      at: 0,
+      actor: 'trainee:1',
       command: { type: 'pauseNode', node: 'NODE2' },
     }));
     const state = { now: 0, hash: null, hints: 0, isHandRaised: false, isLent: false };

@@ -80,8 +80,12 @@ export class LtiPlatform {
       address: this.tool,
       platforms: [
         {
-          ...{ issuer: url, clientId, deployments: ['1'] },
-          ...{ login: `${url}/auth?of=tool`, token: url + this.tokenPath, keys: `${url}/keys` },
+          issuer: url,
+          clientId,
+          deployments: ['1'],
+          login: `${url}/auth?of=tool`,
+          token: url + this.tokenPath,
+          keys: `${url}/keys`,
         },
       ],
     };
@@ -99,8 +103,13 @@ export class LtiPlatform {
   /** The first step of a launch, as the learner's browser takes it: gives what the tool asks of the platform. */
   async logIn(fields: Readonly<Record<string, string>> = {}): Promise<Response> {
     const query = new URLSearchParams({
-      ...{ iss: this.url, client_id: this.clientId, lti_deployment_id: '1' },
-      ...{ login_hint: 'hint 7', lti_message_hint: 'link', target_link_uri: this.tool, ...fields },
+      iss: this.url,
+      client_id: this.clientId,
+      lti_deployment_id: '1',
+      login_hint: 'hint 7',
+      lti_message_hint: 'link',
+      target_link_uri: this.tool,
+      ...fields,
     });
     const response = await fetch(`${this.tool}lti/login?${query}`, { redirect: 'manual' });
     const state = new URL(response.headers.get('location') ?? this.url).searchParams.get('state');
@@ -115,7 +124,10 @@ export class LtiPlatform {
   ): Promise<string> {
     const { privateKey } = await (isForged ? signingKeys.other : signingKeys.own);
     const said: JWTPayload = {
-      ...{ iss: this.url, aud: this.clientId, sub: 'learner-1', nonce },
+      iss: this.url,
+      aud: this.clientId,
+      sub: 'learner-1',
+      nonce,
       [`${CLAIM}message_type`]: 'LtiResourceLinkRequest',
       [`${CLAIM}roles`]: ['http://purl.imsglobal.org/vocab/lis/v2/membership#Learner'],
       [`${CLAIM}version`]: '1.3.0',
@@ -209,7 +221,9 @@ export class LtiPlatform {
         ? () => importSPKI(pem, 'RS256')
         : createLocalJWKSet(await (await fetch(`${this.tool}lti/keys`)).json());
     const { payload } = await jwtVerify(form.get('client_assertion') ?? '', keys, {
-      ...{ issuer: this.clientId, subject: this.clientId, audience: this.url + this.tokenPath },
+      issuer: this.clientId,
+      subject: this.clientId,
+      audience: this.url + this.tokenPath,
       requiredClaims: ['exp', 'iat', 'jti'],
     });
     const isRight =

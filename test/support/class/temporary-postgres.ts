@@ -49,8 +49,14 @@ export class TemporaryPostgres {
     run('initdb', '-D', data, '-U', 'postgres', '--auth=trust', '--encoding=UTF8', '--locale=C');
     run(
       'pg_ctl',
-      ...['-D', data, '-l', join(this.folder, 'log'), '-w', 'start'],
-      ...['-o', `-p ${port} -h 127.0.0.1 -k ${this.folder}`],
+      '-D',
+      data,
+      '-l',
+      join(this.folder, 'log'),
+      '-w',
+      'start',
+      '-o',
+      `-p ${port} -h 127.0.0.1 -k ${this.folder}`,
     );
   }
 

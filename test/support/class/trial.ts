@@ -57,7 +57,9 @@ export async function runTrial(server: ServerProcess, plan: TrialPlan): Promise<
   const killEvery = plan.kills === 0 ? Number.POSITIVE_INFINITY : plan.orders / plan.kills;
   for (let order = 1; order <= plan.orders; order++) {
     const given = trainer.order(id, {
-      ...{ id: `trial-${order}`, to: 'all', at: null },
+      id: `trial-${order}`,
+      to: 'all',
+      at: null,
       do: { type: 'healFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } },
     });
     if (Math.floor(order / killEvery) > Math.floor((order - 1) / killEvery)) await disrupt();

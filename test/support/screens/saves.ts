@@ -93,14 +93,18 @@ export function fullServer(): Session {
 export function arrayOnTheLan(): Session {
   const session = createSession({ level: levelCalled('09-from-the-catalogue'), seed: SEED });
   const plug = (cableKind: 'power' | 'lan', from: PortId, to: PortId): Command => ({
-    ...{ type: 'connectCable', cableKind },
-    ...{ from, to },
+    type: 'connectCable',
+    cableKind,
+    from,
+    to,
   });
   for (const command of [
     { type: 'fitCard', device: 'NODE1', slot: 1, card: 'network' },
     { type: 'placeDevice', model: 'storage-array-iscsi', name: 'ARRAY1', rack: 'A', unit: 5 },
-    ...[plug('power', 'PDU-A/out1', 'NODE1/psu1'), plug('power', 'PDU-A/out2', 'ARRAY1/psu1')],
-    ...[plug('lan', 'NODE1/nic2', 'LAN-SW1/4'), plug('lan', 'ARRAY1/a0', 'LAN-SW1/5')],
+    plug('power', 'PDU-A/out1', 'NODE1/psu1'),
+    plug('power', 'PDU-A/out2', 'ARRAY1/psu1'),
+    plug('lan', 'NODE1/nic2', 'LAN-SW1/4'),
+    plug('lan', 'ARRAY1/a0', 'LAN-SW1/5'),
     { type: 'pressPowerButton', device: 'ARRAY1' },
     { type: 'pressPowerButton', device: 'NODE1' },
   ] as const satisfies readonly Command[])

@@ -6,7 +6,11 @@ import { deal } from '../../../src/app/class/dealings.ts';
 import { levelCalled } from '../../levels/support.ts';
 
 const say = (n: number, at: number | null): Order => ({
-  ...{ n, id: `say-${n}`, to: 'all', at, given: 0 },
+  n,
+  id: `say-${n}`,
+  to: 'all',
+  at,
+  given: 0,
   say: `Message ${n}`,
 });
 
@@ -26,7 +30,11 @@ it('what a trainer has planned to say is said at its minute, also to who comes l
 it('what a trainer takes back before its minute is not said', () => {
   const session = createSession({ level: levelCalled('06-somebody-elses-cluster'), seed: 1 });
   const withdraw = (n: number, which: number): Order => ({
-    ...{ n, id: `withdraw-${n}`, to: 'all', at: null, given: 0 },
+    n,
+    id: `withdraw-${n}`,
+    to: 'all',
+    at: null,
+    given: 0,
     withdraw: which,
   });
   const dealings = deal(session, [say(1, 600_000)], () => {});

@@ -29,8 +29,19 @@ const row = {
   helped: 0,
 } as const;
 const desk = (name: string, change: Partial<DeskOverview>): DeskOverview => ({
-  ...{ id: name, name, seed: 1, isAskedFor: false, heard: 1000, acted: 1000, hints: 0, isHandRaised: false },
-  ...{ isLent: false, attempt: 1, have: 0, doubt: null, row: { ...row, withoutMail: 0, lostUserMs: 0 } },
+  id: name,
+  name,
+  seed: 1,
+  isAskedFor: false,
+  heard: 1000,
+  acted: 1000,
+  hints: 0,
+  isHandRaised: false,
+  isLent: false,
+  attempt: 1,
+  have: 0,
+  doubt: null,
+  row: { ...row, withoutMail: 0, lostUserMs: 0 },
   attempts: [],
   ...change,
 });

@@ -6,7 +6,13 @@ import { examResultsOf } from '../../../src/app/class/trainer/exam/exam-results.
 
 const CLOCK = 1_000_000;
 const now: HeldNow = {
-  ...{ clock: CLOCK, extraMinutes: 0, begunAt: 1, endsAt: CLOCK + 60_000, isOver: false, kept: 0, late: 0 },
+  clock: CLOCK,
+  extraMinutes: 0,
+  begunAt: 1,
+  endsAt: CLOCK + 60_000,
+  isOver: false,
+  kept: 0,
+  late: 0,
 };
 
 const row = (
@@ -14,7 +20,14 @@ const row = (
   change: Partial<CandidateRow> = {},
   standing: Partial<HeldNow> = {},
 ): CandidateRow => ({
-  ...{ id: name, name, isAskedFor: false, heard: CLOCK, done: 1, tasks: 16, points: null, isPassed: false },
+  id: name,
+  name,
+  isAskedFor: false,
+  heard: CLOCK,
+  done: 1,
+  tasks: 16,
+  points: null,
+  isPassed: false,
   unverified: [],
   now: { ...now, ...standing },
   ...change,
@@ -34,7 +47,14 @@ it('who needs the trainer stands above who is at work, and who has ended below',
   const sorted = byState(rows, CLOCK);
   expect(sorted.map((one) => stateOf(one, CLOCK))).toEqual(sorted.map(({ name }) => name));
   expect(sorted.map(({ name }) => name)).toEqual([
-    ...['unverified', 'asked', 'late', 'offline', 'working', 'new', 'ended', 'absent'],
+    'unverified',
+    'asked',
+    'late',
+    'offline',
+    'working',
+    'new',
+    'ended',
+    'absent',
   ]);
 });
 

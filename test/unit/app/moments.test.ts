@@ -43,7 +43,11 @@ describe('moments', () => {
 
 describe('the pager', () => {
   const message = (id: string, isOutage: boolean): PagerMessage => ({
-    ...{ id, isOutage, at: ms(0), title: id, body: '' },
+    id,
+    isOutage,
+    at: ms(0),
+    title: id,
+    body: '',
     tone: 'alarm',
   });
   const messages = [message('people', true), message('cable', false), message('node', false)];

@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import { classTime, type Order } from '#classroom';
 
 const paced = (given: number, pace: NonNullable<Order['pace']>): Order => ({
-  ...{ n: 1, id: 'a', to: 'all', at: null },
+  n: 1,
+  id: 'a',
+  to: 'all',
+  at: null,
   given,
   pace,
 });

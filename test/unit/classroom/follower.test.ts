@@ -9,7 +9,11 @@ const SEED = 7;
 const strike = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
 
 const order = (n: number, rest: Partial<Order>): Order => ({
-  ...{ n, id: `order-${n}`, to: 'all', at: null, given: 0 },
+  n,
+  id: `order-${n}`,
+  to: 'all',
+  at: null,
+  given: 0,
   ...rest,
 });
 

@@ -14,7 +14,11 @@ const source = examSource(folder, () => null, output);
 
 const objective = 'ours.accounts';
 const exam = {
-  ...{ id: 'ours', minutes: 5, pass: 0.5, attempts: { count: 1, waitHours: 1 }, saveAndReturn: false },
+  id: 'ours',
+  minutes: 5,
+  pass: 0.5,
+  attempts: { count: 1, waitHours: 1 },
+  saveAndReturn: false,
   tasks: [{ objective, items: 1 }],
   text: { en: { title: 'Ours', lead: 'One question.' } },
 };
@@ -40,7 +44,11 @@ async function run(...words: readonly string[]): Promise<string> {
 
 it('a training centre has exams, questions and subjects of its own, of which the exams of the product know nothing', async () => {
   expect(source.exams().map(({ id }) => id)).toEqual([
-    ...['ours', 'availability', 'clusters-in-brief', 'exchange-clusters', 'planning'],
+    'ours',
+    'availability',
+    'clusters-in-brief',
+    'exchange-clusters',
+    'planning',
   ]);
   const [own, builtIn] = [source.stockOf('ours'), source.stockOf('availability')];
   expect(builtIn.items.some(({ id }) => id === 'our-question')).toBe(false);

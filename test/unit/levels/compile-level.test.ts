@@ -30,7 +30,12 @@ describe('a level that is sound', () => {
       { array: 'ARRAY1', number: 2, sizeMb: 102_400 },
     ]);
     expect(level.objectives.map(({ id, hints }) => `${id} ${hints}`)).toEqual([
-      ...['cluster 3', 'msdtc 3', 'exchange 3', 'mail 3', 'survive 3', 'redundancy 3'],
+      'cluster 3',
+      'msdtc 3',
+      'exchange 3',
+      'mail 3',
+      'survive 3',
+      'redundancy 3',
     ]);
     expect(Object.keys(level.texts)).toEqual(expect.arrayContaining(['de', 'en']));
   });

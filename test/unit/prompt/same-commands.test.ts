@@ -250,8 +250,16 @@ const lines: Lines = [
 
 /** Commands of the real product that no prompt has, or that are no menu's. */
 const withoutPrompt: readonly string[] = [
-  ...['connectCable', 'disconnectCable', 'pressPowerButton', 'holdPowerButton', 'configureConnection'],
-  ...['initialiseDisk', 'formatVolume', 'changeDriveLetter', 'createUser', 'installExchange'],
+  'connectCable',
+  'disconnectCable',
+  'pressPowerButton',
+  'holdPowerButton',
+  'configureConnection',
+  'initialiseDisk',
+  'formatVolume',
+  'changeDriveLetter',
+  'createUser',
+  'installExchange',
 ];
 
 describe('a line is the command of the menu', () => {

@@ -58,8 +58,15 @@ it('an older line to a seat ends, and nothing more is taken from it', async () =
   const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
   const hello = { t: 'hello', token, have: 0, simVersion };
   const log = (node: string) => ({
-    ...{ t: 'log', attempt: 1, from: 1, have: 0, now: 0, hash: null, hints: 0 },
-    ...{ isHandRaised: false, isLent: false },
+    t: 'log',
+    attempt: 1,
+    from: 1,
+    have: 0,
+    now: 0,
+    hash: null,
+    hints: 0,
+    isHandRaised: false,
+    isLent: false,
     entries: [{ seq: 1, at: 0, actor: 'trainee:1', command: { type: 'pauseNode', node } }],
   });
   const [older, newer] = [callServer(), callServer()];

@@ -45,7 +45,9 @@ async function setUp(product: Product = 'moodle') {
   const launch = async (sub: string, { roles = ['Learner'], column = 'first', host = platform.url } = {}) => {
     const endpoint = column === '' ? {} : { lineitem: `${host}/items/${column}?type=3` };
     const claims = {
-      ...{ sub, name: sub, 'https://purl.imsglobal.org/spec/lti/claim/roles': roles },
+      sub,
+      name: sub,
+      'https://purl.imsglobal.org/spec/lti/claim/roles': roles,
       'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': endpoint,
     };
     const [, query] = (await platform.launch({ claims })).headers.get('location')?.split('?') ?? [];
@@ -55,7 +57,8 @@ async function setUp(product: Product = 'moodle') {
     await store.database.all(
       `insert into states (seat, class, body) select id, class, $2 from seats where name = $1
         on conflict (seat) do update set body = excluded.body`,
-      ...[name, JSON.stringify({ attempt: 1, heard: Date.now(), points, isOver })],
+      name,
+      JSON.stringify({ attempt: 1, heard: Date.now(), points, isOver }),
     );
     await poll();
   };
@@ -74,7 +77,10 @@ describe('a launch', () => {
     };
     for (const [name, roles] of Object.entries(users)) await launch(name, { roles });
     expect(await launch('teacher', { roles: TEACHER })).toEqual({
-      ...{ instructor: expect.any(String), level: '06-somebody-elses-cluster', grades: 'ready', detail: '' },
+      instructor: expect.any(String),
+      level: '06-somebody-elses-cluster',
+      grades: 'ready',
+      detail: '',
     });
     const seats = await store.database.all('select name from seats order by name');
     expect(seats.map((row) => row['name'])).toEqual(['learner', 'unspecified']);

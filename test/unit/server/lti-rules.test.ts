@@ -69,7 +69,11 @@ it('the newest run that has ended counts, and before the first one what was reac
     return result;
   });
   expect(results).toEqual([
-    ...['', '34 InProgress', '34 InProgress'],
-    ...['100 Completed', '100 Completed', '0 Completed'],
+    '',
+    '34 InProgress',
+    '34 InProgress',
+    '100 Completed',
+    '100 Completed',
+    '0 Completed',
   ]);
 });

@@ -62,14 +62,14 @@ describe('a launch', () => {
     const { origin, pathname, searchParams } = new URL(asked.headers.get('location') ?? '');
     expect([asked.status, origin + pathname]).toEqual([303, `${platform.url}/auth`]);
     expect(Object.fromEntries(searchParams)).toMatchObject({
-      ...{
-        of: 'tool',
-        scope: 'openid',
-        response_type: 'id_token',
-        response_mode: 'form_post',
-        prompt: 'none',
-      },
-      ...{ client_id: platform.clientId, login_hint: 'hint 7', lti_message_hint: 'link' },
+      of: 'tool',
+      scope: 'openid',
+      response_type: 'id_token',
+      response_mode: 'form_post',
+      prompt: 'none',
+      client_id: platform.clientId,
+      login_hint: 'hint 7',
+      lti_message_hint: 'link',
       redirect_uri: `${server.url}/lti/launch`,
     });
   });

@@ -17,11 +17,19 @@ const settings = {
   clock: 'own',
 } as const;
 const heldExam: NewHeldExam = {
-  ...{ title: 'June', examId: 'e', from: 1, until: 2, password: '', draw: 'same', keptDays: 9 },
+  title: 'June',
+  examId: 'e',
+  from: 1,
+  until: 2,
+  password: '',
+  draw: 'same',
+  keptDays: 9,
 };
 const made = { id: 'c1', pin: '123456', created: 1_800_000_000_000, settings };
 const entry = (seq: number): LogEntry => ({
-  ...{ seq, at: ms(seq * 1000), actor: 'trainee:1' },
+  seq,
+  at: ms(seq * 1000),
+  actor: 'trainee:1',
   command: { type: 'pauseNode', node: 'B' },
 });
 const state = {
@@ -84,7 +92,12 @@ describe.each([
 
   it.runIf(isThere)('keep logs piece by piece', async () => {
     const piece = (entries: readonly LogEntry[]) => ({
-      ...{ ...state, seat: 's1', classId: 'c1', entries, heard: 1, acted: 1 },
+      ...state,
+      seat: 's1',
+      classId: 'c1',
+      entries,
+      heard: 1,
+      acted: 1,
       seq: entries.at(-1)?.seq ?? 0,
     });
     await store.addPieces([piece([entry(1), entry(2)]), piece([entry(3)])]);
@@ -133,7 +146,10 @@ describe.each([
     await exams.begin('s1', 1_800_000_000_001);
     await exams.giveExtra('s1', 15);
     expect(await exams.candidate('s1')).toMatchObject({
-      ...{ seed: 2 ** 32 - 1, begunAt: 1_800_000_000_000, extraMinutes: 15, countsLate: false },
+      seed: 2 ** 32 - 1,
+      begunAt: 1_800_000_000_000,
+      extraMinutes: 15,
+      countsLate: false,
     });
     const finish = { at: 3, act: { act: 'finish' } } as const;
     const run = (now: number) => ({ r1: { entries: [], now, hash: '' } });

@@ -50,7 +50,8 @@ export function ClassDebrief({ now }: { readonly now: ClassNow }) {
           {shown.map((run) => (
             <RunLine
               key={run.id}
-              {...{ run, endMs }}
+              run={run}
+              endMs={endMs}
               name={nameOf(run)}
               classId={now.class.id}
               isBeside={beside.includes(run.id)}

@@ -66,7 +66,9 @@ export function ClassTools({ now, seats }: { readonly now: ClassNow; readonly se
       )}
       {open === 'inject' && (
         <InjectDialog
-          {...{ now, seats, whom }}
+          now={now}
+          seats={seats}
+          whom={whom}
           onGive={(body) => void give([{ to, ...body }])}
           onClose={close}
         />

@@ -68,7 +68,9 @@ export function DeskTable(props: {
           {desks.map((desk) => (
             <DeskLine
               key={desk.id}
-              {...{ desk, now, titles }}
+              desk={desk}
+              now={now}
+              titles={titles}
               isChosen={chosen.has(desk.id)}
               onToggle={() => toggle(desk.id)}
               onAttempts={() => setDialog({ kind: 'attempts', seat: desk.id })}

@@ -58,7 +58,7 @@ function Following({ followed, classId }: { readonly followed: Followed; readonl
     <RoomScreen
       game={followed.game}
       onRestart={() => {}}
-      aside={<FollowStrip {...{ followed, classId, problem }} />}
+      aside={<FollowStrip followed={followed} classId={classId} problem={problem} />}
     />
   );
 }

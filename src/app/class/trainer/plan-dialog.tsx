@@ -60,7 +60,8 @@ export function PlanDialog(props: {
         <p>{t('plan.none')}</p>
       ) : (
         <OrderTable
-          {...{ now, orders }}
+          now={now}
+          orders={orders}
           onWithdraw={(order) =>
             give(
               [{ to: order.to, at: null, withdraw: order.n }],
@@ -164,7 +165,8 @@ function OrderTable(props: {
             order.withdraw === undefined ? (
               <OrderLine
                 key={order.n}
-                {...{ order, now }}
+                order={order}
+                now={now}
                 isWithdrawn={withdrawn.has(order.n)}
                 onWithdraw={() => setLeaving(order)}
               />

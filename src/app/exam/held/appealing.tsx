@@ -37,7 +37,7 @@ export function Appealing(props: {
           {t('appeal.open')}
         </button>
       )}
-      {appeal === undefined && isWriting && <AppealForm {...{ held, task, onSaid }} />}
+      {appeal === undefined && isWriting && <AppealForm held={held} task={task} onSaid={onSaid} />}
     </div>
   );
 }

@@ -25,5 +25,5 @@ export function HeldCertificate({ result, back }: { readonly result: HeldResult;
       </div>
     </>
   );
-  return <Certificate {...{ evidence, name, back, footer }} />;
+  return <Certificate evidence={evidence} name={name} back={back} footer={footer} />;
 }

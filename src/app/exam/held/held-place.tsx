@@ -27,7 +27,10 @@ export function HeldPlace(props: {
   const place = useMemo((): ExamPlace => {
     const find = (id: string) => levelOf?.(id) ?? paper?.levels.find((level) => level.id === id);
     return {
-      ...{ exam, items, objectives, wayOut: null },
+      exam,
+      items,
+      objectives,
+      wayOut: null,
       pageOf: (...path): Route => ({ screen: 'class', pin, ...(path.length === 0 ? {} : { path }) }),
       textOf(id) {
         const { title = id, summary = '' } = textsFor(find(id)?.texts ?? {}, language) ?? {};

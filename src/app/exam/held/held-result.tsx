@@ -35,16 +35,18 @@ export function HeldResultPage({ held, pin, part }: HeldResultProps) {
   const levelOf = (id: string) =>
     (evidence.rooms[id] as { readonly level?: CompiledLevel } | undefined)?.level;
   const partOf = (...path: readonly string[]): Route => ({
-    ...{ screen: 'class', pin },
+    screen: 'class',
+    pin,
     ...(path.length === 0 ? {} : { path }),
   });
   return (
-    <HeldPlace {...{ held, pin, exam, items, objectives, levelOf }}>
+    <HeldPlace held={held} pin={pin} exam={exam} items={items} objectives={objectives} levelOf={levelOf}>
       {part === 'certificate' && evidence.result.isPassed ? (
         <HeldCertificate result={result} back={partOf()} />
       ) : (
         <ResultView
-          {...{ evidence, partOf }}
+          evidence={evidence}
+          partOf={partOf}
           part={part !== null && part in evidence.rooms ? part : null}
           missing={null}
           back={{ page: { screen: 'course', unknown: null }, text: t('held.course') }}
@@ -52,7 +54,9 @@ export function HeldResultPage({ held, pin, part }: HeldResultProps) {
           below={(task) => (
             <Appealing
               key={task}
-              {...{ held, task, news }}
+              held={held}
+              task={task}
+              news={news}
               isExcluded={evidence.version === 2 && evidence.held.withdrawn.includes(task)}
               onSaid={look}
             />

@@ -40,7 +40,7 @@ export function HeldScreen({ pin, token, path, onOver, onNoServer }: HeldScreenP
       close();
     };
   }, [services, pin, token]);
-  return held === null ? <Loading /> : <Held {...{ held, pin, path }} />;
+  return held === null ? <Loading /> : <Held held={held} pin={pin} path={path} />;
 }
 
 function Held(props: { readonly held: HeldExam; readonly pin: string; readonly path: readonly string[] }) {
@@ -52,13 +52,14 @@ function Held(props: { readonly held: HeldExam; readonly pin: string; readonly p
   useEffect(() => {
     if (paper !== null) preloadTasks(paper).catch(() => {});
   }, [paper]);
-  if (now.isOver && now.begunAt !== null) return <HeldResultPage {...{ held, pin }} part={path[0] ?? null} />;
+  if (now.isOver && now.begunAt !== null)
+    return <HeldResultPage held={held} pin={pin} part={path[0] ?? null} />;
   if (sitting === null || paper === null || now.endsAt === null) return <Lobby held={held} />;
   if (sitting.finishedAt !== null) return <HandingIn held={held} />;
   return (
-    <HeldPlace {...{ held, pin }} exam={facts.exam} items={paper.items} objectives={[]}>
+    <HeldPlace held={held} pin={pin} exam={facts.exam} items={paper.items} objectives={[]}>
       <ExamTasks
-        {...{ sitting }}
+        sitting={sitting}
         leftMs={Math.max(0, now.endsAt - clock)}
         isInRoom={path[0] === 'room'}
         act={held.act}

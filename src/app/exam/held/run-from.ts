@@ -11,7 +11,12 @@ export async function runFrom(level: CompiledLevel, seed: number, run: RoomRun):
   const session = replayed.value;
   const { outcome } = session.frame().world.goal;
   return {
-    ...{ version: 1, levelId: level.id, save: session.save(), outcome },
-    ...{ hints: {}, joined: [], updatedAt: Date.now() },
+    version: 1,
+    levelId: level.id,
+    save: session.save(),
+    outcome,
+    hints: {},
+    joined: [],
+    updatedAt: Date.now(),
   };
 }

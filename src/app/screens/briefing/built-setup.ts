@@ -25,7 +25,14 @@ function withPart(setup: WorldSetup, command: Command): WorldSetup {
   const { name, rack, unit } = command;
   const { model, deviceKind, heightUnits, ports, uplink } = part;
   const device: DeviceSetup = {
-    ...{ name, model, rack, unit, deviceKind, heightUnits, ports, uplink },
+    name,
+    model,
+    rack,
+    unit,
+    deviceKind,
+    heightUnits,
+    ports,
+    uplink,
     switchedOn: false,
   };
   const first = disks.length + 1;

@@ -4,7 +4,6 @@ import type { World } from '#domain';
 import { members } from '#domain/selectors';
 import { Button, Dialog, DualListBox, TextField } from '#ui';
 
-/** Props of {@link OwnersField}. */
 export interface OwnersFieldProps {
   /** Preferred owners of a group are in an order and may be none (P-5); possible owners of a resource are not. */
   readonly kind: 'preferred' | 'possible';

@@ -4,7 +4,6 @@ import type { ResourceParameterFields } from '#domain';
 import { CheckBox, NumberField, RadioGroup, TextField } from '#ui';
 import type { ProgramPage } from '../model/program-parameters.ts';
 
-/** Props of {@link ProgramFields}. */
 export interface ProgramFieldsProps {
   readonly page: ProgramPage;
   readonly parameters: ResourceParameterFields;

@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import { Button, Dialog, ListBox, TextField } from '#ui';
 import { withRootKey } from '../model/resource-draft.ts';
 
-/** Props of {@link RootKeys}. */
 export interface RootKeysProps {
   readonly keys: readonly string[];
   readonly onChange: (keys: readonly string[]) => void;

@@ -5,7 +5,6 @@ import { nodeNamed } from '#domain/selectors';
 import { Button, Dialog, Icon, ListBox } from '#ui';
 import { clustersInDomain } from '../model/connection.ts';
 
-/** Props of {@link BrowseClusters}. */
 export interface BrowseClustersProps {
   readonly world: World;
   /** The server at whose screen one looks. */

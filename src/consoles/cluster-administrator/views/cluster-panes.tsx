@@ -29,7 +29,6 @@ export const initialSelection: ClusterSelection = {
   pane: 'tree',
 };
 
-/** Props of {@link ClusterPanes}. */
 export interface ClusterPanesProps {
   readonly world: World;
   readonly selection: ClusterSelection;

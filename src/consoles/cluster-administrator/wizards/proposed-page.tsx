@@ -7,7 +7,6 @@ import { diskLabel } from '../views/disk-label.ts';
 import type { CluText } from '../views/texts.ts';
 import { LogDialog } from './analysis-page.tsx';
 
-/** Props of {@link ProposedPage}. */
 export interface ProposedPageProps {
   readonly world: World;
   readonly nodes: readonly string[];

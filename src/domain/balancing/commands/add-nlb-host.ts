@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { NlbHostFields } from './nlb-support.ts';
 import { goodHost, hostFields, mostNlbHosts, newHost, theNlb } from './nlb-support.ts';
 
-/** What `addNlbHost` is given. */
 export interface AddNlbHost extends NlbHostFields {
   readonly type: 'addNlbHost';
 }

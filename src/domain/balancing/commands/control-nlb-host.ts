@@ -7,7 +7,6 @@ import { nlbActions, nlbHostNamed } from '../hosts.ts';
 import type { NlbAction, NlbHostState } from '../world.ts';
 import { knownHost } from './nlb-support.ts';
 
-/** What `controlNlbHost` is given. */
 export interface ControlNlbHost {
   readonly type: 'controlNlbHost';
   readonly node: string;

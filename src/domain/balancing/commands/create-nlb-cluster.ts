@@ -15,7 +15,6 @@ import {
   portRules,
 } from './nlb-support.ts';
 
-/** What `createNlbCluster` is given. */
 export interface CreateNlbCluster extends NlbHostFields {
   readonly type: 'createNlbCluster';
   /** Full Internet name. */

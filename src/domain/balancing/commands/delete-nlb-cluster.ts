@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { deleteNlbHost } from './delete-nlb-host.ts';
 import { theNlb } from './nlb-support.ts';
 
-/** What `deleteNlbCluster` is given. */
 export interface DeleteNlbCluster {
   readonly type: 'deleteNlbCluster';
 }

@@ -3,7 +3,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { nlbHostNamed } from '../hosts.ts';
 import { knownHost, theNlb } from './nlb-support.ts';
 
-/** What `deleteNlbHost` is given. */
 export interface DeleteNlbHost {
   readonly type: 'deleteNlbHost';
   readonly node: string;

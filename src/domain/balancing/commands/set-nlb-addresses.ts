@@ -5,7 +5,6 @@ import { boundAddresses } from '../../windows/commands/address-support.ts';
 import type { BoundAddress } from '../../windows/world.ts';
 import { goodMoreAddresses, theNlb } from './nlb-support.ts';
 
-/** What `setNlbAddresses` is given. */
 export interface SetNlbAddresses {
   readonly type: 'setNlbAddresses';
   /** All that the cluster answers to besides its first address. */

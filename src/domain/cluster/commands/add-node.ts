@@ -19,7 +19,6 @@ import { withoutQuorum } from '../resources/core-resources.ts';
 import { clusterAnswers } from './cluster-checks.ts';
 import { accountRefusal, administers } from './service-account.ts';
 
-/** What `addNode` is given. */
 export interface AddNode extends AtDesk {
   readonly type: 'addNode';
   readonly node: string;

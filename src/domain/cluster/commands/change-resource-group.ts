@@ -7,7 +7,6 @@ import { dependentsOf } from '../resources/resources.ts';
 import { groupBusy, resourceState } from '../states.ts';
 import { clusterAnswers, knownGroup, knownResource, theGroup, theResource } from './cluster-checks.ts';
 
-/** What `changeResourceGroup` is given. */
 export interface ChangeResourceGroup {
   readonly type: 'changeResourceGroup';
   readonly resource: string;

@@ -32,7 +32,6 @@ import type { ClusterNetwork } from '../world.ts';
 import { addGroup } from './create-group.ts';
 import { accountRefusal, administers } from './service-account.ts';
 
-/** What `createCluster` is given. */
 export interface CreateCluster extends AtDesk {
   readonly type: 'createCluster';
   readonly node: string;

@@ -10,7 +10,6 @@ import { servingMembers } from '../connectivity.ts';
 import { newGroupPolicy } from '../groups/group-policy.ts';
 import { clusterAnswers, memberNode } from './cluster-checks.ts';
 
-/** What `createGroup` is given. */
 export interface CreateGroup {
   readonly type: 'createGroup';
   readonly group: string;

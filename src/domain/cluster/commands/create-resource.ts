@@ -29,7 +29,6 @@ import {
   theResource,
 } from './cluster-checks.ts';
 
-/** What `createResource` is given. */
 export interface CreateResource extends AtDesk {
   readonly type: 'createResource';
   readonly resource: string;

@@ -3,7 +3,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { resourcesOf } from '../resources/resources.ts';
 import { clusterAnswers, knownGroup, theGroup } from './cluster-checks.ts';
 
-/** What `deleteGroup` is given. */
 export interface DeleteGroup {
   readonly type: 'deleteGroup';
   readonly group: string;

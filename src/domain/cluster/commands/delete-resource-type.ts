@@ -3,7 +3,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { resourceTypeNamed } from '../resources/resource-types.ts';
 import { clusterAnswers, knownResourceType } from './cluster-checks.ts';
 
-/** What `deleteResourceType` is given. */
 export interface DeleteResourceType {
   readonly type: 'deleteResourceType';
   readonly resourceType: string;

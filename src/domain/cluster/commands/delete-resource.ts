@@ -4,7 +4,6 @@ import { isCoreResource } from '../resources/core-resources.ts';
 import { firstNotOffline, removeWithDependents } from '../resources/resource-removal.ts';
 import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
 
-/** What `deleteResource` is given. */
 export interface DeleteResource {
   readonly type: 'deleteResource';
   readonly resource: string;

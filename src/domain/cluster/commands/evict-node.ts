@@ -12,7 +12,6 @@ import { interfaceChart } from '../states.ts';
 import { clusterAnswers, memberNode, nodeIn } from './cluster-checks.ts';
 import { isLastMember, removalWarnings, removeWithCluster } from './node-removal.ts';
 
-/** What `evictNode` is given. */
 export interface EvictNode {
   readonly type: 'evictNode';
   readonly node: string;

@@ -6,7 +6,6 @@ import { resourcesOf } from '../resources/resources.ts';
 import { groupState } from '../states.ts';
 import { clusterAnswers, knownGroup, theGroup } from './cluster-checks.ts';
 
-/** What `offlineGroup` is given. */
 export interface OfflineGroup {
   readonly type: 'offlineGroup';
   readonly group: string;

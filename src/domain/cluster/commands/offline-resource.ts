@@ -6,7 +6,6 @@ import { resourceChart, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
 
-/** What `offlineResource` is given. */
 export interface OfflineResource {
   readonly type: 'offlineResource';
   readonly resource: string;

@@ -5,7 +5,6 @@ import { resourcesOf } from '../resources/resources.ts';
 import { groupBusy, groupState } from '../states.ts';
 import { clusterAnswers, knownGroup, ownerIsUp, theGroup } from './cluster-checks.ts';
 
-/** What `onlineGroup` is given. */
 export interface OnlineGroup {
   readonly type: 'onlineGroup';
   readonly group: string;

@@ -6,7 +6,6 @@ import { groupLeaves, resourceChart, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { clusterAnswers, knownResource, ownerIsUp, theResource } from './cluster-checks.ts';
 
-/** What `onlineResource` is given. */
 export interface OnlineResource {
   readonly type: 'onlineResource';
   readonly resource: string;

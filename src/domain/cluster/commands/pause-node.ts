@@ -3,7 +3,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { theNode } from '../../windows/commands/computer-checks.ts';
 import { clusterAnswers, memberNode, nodeIn } from './cluster-checks.ts';
 
-/** What `pauseNode` is given. */
 export interface PauseNode {
   readonly type: 'pauseNode';
   readonly node: string;

@@ -5,7 +5,6 @@ import { sameName } from '../../core/tables.ts';
 import { dropCheckpoints } from '../resources/registry-checkpoints.ts';
 import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
 
-/** What `removeRegistryCheckpoint` is given. */
 export interface RemoveRegistryCheckpoint {
   readonly type: 'removeRegistryCheckpoint';
   readonly resource: string;

@@ -9,7 +9,6 @@ import { resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { clusterAnswers } from './cluster-checks.ts';
 
-/** What `renameCluster` is given. */
 export interface RenameCluster {
   readonly type: 'renameCluster';
   readonly name: string;

@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { groupNamed } from '../../core/tables.ts';
 import { clusterAnswers, knownGroup, theGroup } from './cluster-checks.ts';
 
-/** What `renameGroup` is given. */
 export interface RenameGroup {
   readonly type: 'renameGroup';
   readonly group: string;

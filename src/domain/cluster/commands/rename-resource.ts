@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { resourceNamed } from '../../core/tables.ts';
 import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
 
-/** What `renameResource` is given. */
 export interface RenameResource {
   readonly type: 'renameResource';
   readonly resource: string;

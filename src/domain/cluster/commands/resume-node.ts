@@ -3,7 +3,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { theNode } from '../../windows/commands/computer-checks.ts';
 import { clusterAnswers, memberNode, nodeIn } from './cluster-checks.ts';
 
-/** What `resumeNode` is given. */
 export interface ResumeNode {
   readonly type: 'resumeNode';
   readonly node: string;

@@ -5,7 +5,6 @@ import { theNode } from '../../windows/commands/computer-checks.ts';
 import type { Failback } from '../world.ts';
 import { clusterAnswers, knownGroup, memberNode, theGroup } from './cluster-checks.ts';
 
-/** What `setGroupProperties` is given. */
 export interface SetGroupProperties {
   readonly type: 'setGroupProperties';
   readonly group: string;

@@ -5,7 +5,6 @@ import { networkNamed, rows } from '../../core/tables.ts';
 import type { NetworkRole } from '../world.ts';
 import { clusterAnswers } from './cluster-checks.ts';
 
-/** What `setNetworkProperties` is given. */
 export interface SetNetworkProperties {
   readonly type: 'setNetworkProperties';
   readonly network: string;

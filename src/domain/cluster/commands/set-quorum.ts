@@ -9,7 +9,6 @@ import { setCopiesLost } from '../resources/registry-checkpoints.ts';
 import { resourceState } from '../states.ts';
 import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
 
-/** What `setQuorum` is given. */
 export interface SetQuorum {
   readonly type: 'setQuorum';
   readonly resource: string;

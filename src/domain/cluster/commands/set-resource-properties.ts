@@ -16,7 +16,6 @@ import { resourceState } from '../states.ts';
 import type { Resource, RestartAction } from '../world.ts';
 import { clusterAnswers, knownResource, memberNode, theResource } from './cluster-checks.ts';
 
-/** What `setResourceProperties` is given. */
 export interface SetResourceProperties {
   readonly type: 'setResourceProperties';
   readonly resource: string;

@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { resourceTypeNamed } from '../resources/resource-types.ts';
 import { clusterAnswers, knownResourceType } from './cluster-checks.ts';
 
-/** What `setResourceTypeProperties` is given. */
 export interface SetResourceTypeProperties {
   readonly type: 'setResourceTypeProperties';
   readonly resourceType: string;

@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
 import { memberNode } from './cluster-checks.ts';
 
-/** What `stopClusterService` is given. */
 export interface StopClusterService {
   readonly type: 'stopClusterService';
   readonly node: string;

@@ -21,7 +21,13 @@ const modes: Readonly<Record<string, StartMode>> = {
 
 /** Switches that only make the service talk more. */
 const diagnostics = [
-  ...['debug', 'debugresmon', 'dr', 'norepevtlogging', 'nogroupinfoevtlogging', 'ng', 'loglevel'],
+  'debug',
+  'debugresmon',
+  'dr',
+  'norepevtlogging',
+  'nogroupinfoevtlogging',
+  'ng',
+  'loglevel',
 ];
 
 /** Reads the start parameters; null = a switch that the service does not know, or two that exclude each other. */

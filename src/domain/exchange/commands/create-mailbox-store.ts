@@ -15,7 +15,6 @@ import {
   theStorageGroup,
 } from './exchange-support.ts';
 
-/** What `createMailboxStore` is given. */
 export interface CreateMailboxStore extends StoreFields {
   readonly type: 'createMailboxStore';
   readonly database: string;

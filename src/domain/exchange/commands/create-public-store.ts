@@ -7,7 +7,6 @@ import { newStoreRefusal } from './create-mailbox-store.ts';
 import type { StoreFields } from './exchange-support.ts';
 import { besideLogs, managedServer, storeFields, theServer, theStorageGroup } from './exchange-support.ts';
 
-/** What `createPublicStore` is given. */
 export interface CreatePublicStore extends StoreFields {
   readonly type: 'createPublicStore';
   readonly database: string;

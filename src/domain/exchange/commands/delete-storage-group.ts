@@ -11,7 +11,6 @@ import {
   theStorageGroup,
 } from './exchange-support.ts';
 
-/** What `deleteStorageGroup` is given. */
 export interface DeleteStorageGroup extends StorageGroupFields {
   readonly type: 'deleteStorageGroup';
 }

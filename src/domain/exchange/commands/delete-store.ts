@@ -15,7 +15,6 @@ import {
   theStore,
 } from './exchange-support.ts';
 
-/** What `deleteStore` is given. */
 export interface DeleteStore extends StoreFields {
   readonly type: 'deleteStore';
 }

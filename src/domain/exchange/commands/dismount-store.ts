@@ -13,7 +13,6 @@ import {
   theStore,
 } from './exchange-support.ts';
 
-/** What `dismountStore` is given. */
 export interface DismountStore extends StoreFields {
   readonly type: 'dismountStore';
 }

@@ -17,7 +17,6 @@ import {
   theStore,
 } from './exchange-support.ts';
 
-/** What `mountStore` is given. */
 export interface MountStore extends StoreFields {
   readonly type: 'mountStore';
 }

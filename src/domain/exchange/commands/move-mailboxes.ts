@@ -11,7 +11,6 @@ import { moveOutOf, storeProblem } from '../stores.ts';
 import type { StoreFields } from './exchange-support.ts';
 import { knownStore, managedServer, storeFields, theServer, theStore } from './exchange-support.ts';
 
-/** What `moveMailboxes` is given. */
 export interface MoveMailboxes extends StoreFields {
   readonly type: 'moveMailboxes';
   readonly toServer: string;

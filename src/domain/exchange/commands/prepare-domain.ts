@@ -5,7 +5,6 @@ import type { Tx } from '../../core/tx.ts';
 import type { JobOf } from '../../windows/world.ts';
 import { finishPreparation, type Preparation, preparationCommand } from './preparation-support.ts';
 
-/** What `prepareDomain` is given. */
 export interface PrepareDomain {
   readonly type: 'prepareDomain';
   readonly node: string;

@@ -11,7 +11,6 @@ import { isOnSharedDisk } from '../stores.ts';
 import type { MailProtocol } from '../world.ts';
 import { dataPathRefusal, managedServer, theServer } from './exchange-support.ts';
 
-/** What `setProtocolProperties` is given. */
 export interface SetProtocolProperties {
   readonly type: 'setProtocolProperties';
   readonly node: string;

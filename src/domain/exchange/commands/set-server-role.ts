@@ -7,7 +7,6 @@ import type { GivenRole } from '../server-roles.ts';
 import { givenRoles, hasConnector, roleHolder } from '../server-roles.ts';
 import { managedServer, theServer } from './exchange-support.ts';
 
-/** What `setServerRole` is given. */
 export interface SetServerRole {
   readonly type: 'setServerRole';
   readonly node: string;

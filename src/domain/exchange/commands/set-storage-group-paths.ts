@@ -15,7 +15,6 @@ import {
   theStorageGroup,
 } from './exchange-support.ts';
 
-/** What `setStorageGroupPaths` is given. */
 export interface SetStorageGroupPaths extends StorageGroupFields {
   readonly type: 'setStorageGroupPaths';
   readonly logPath: string;

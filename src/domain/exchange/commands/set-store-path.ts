@@ -16,7 +16,6 @@ import {
   theStore,
 } from './exchange-support.ts';
 
-/** What `setStorePath` is given. */
 export interface SetStorePath extends StoreFields {
   readonly type: 'setStorePath';
   readonly database: string;

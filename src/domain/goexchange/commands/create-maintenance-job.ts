@@ -8,7 +8,6 @@ import { maintenanceScripts } from '../scripts.ts';
 import type { MaintenanceScript, StoreName } from '../world.ts';
 import { type JobFields, jobFields, runningAgent } from './agent-checks.ts';
 
-/** What `createMaintenanceJob` is given. */
 export interface CreateMaintenanceJob extends JobFields {
   readonly type: 'createMaintenanceJob';
   readonly script: MaintenanceScript;

@@ -8,7 +8,6 @@ import { runningMaintenance } from '../agents.ts';
 import { putPlan } from '../plans.ts';
 import { type JobFields, jobFields, knownJob } from './agent-checks.ts';
 
-/** What `deleteMaintenanceJob` is given. */
 export interface DeleteMaintenanceJob extends JobFields {
   readonly type: 'deleteMaintenanceJob';
 }

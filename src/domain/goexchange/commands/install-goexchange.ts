@@ -4,7 +4,6 @@ import { runningNode, theNode } from '../../windows/commands/computer-checks.ts'
 import { mustAdministerNode } from '../../windows/commands/logon-support.ts';
 import { designate, judgeLicensing, type Licensing, licensingSchema } from './licensing.ts';
 
-/** What `installGoExchange` is given. */
 export interface InstallGoExchange extends Licensing {
   readonly type: 'installGoExchange';
 }

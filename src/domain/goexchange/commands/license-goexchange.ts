@@ -2,7 +2,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { idleAgent } from './agent-checks.ts';
 import { designate, judgeLicensing, type Licensing, licensingSchema } from './licensing.ts';
 
-/** What `licenseGoExchange` is given. */
 export interface LicenseGoExchange extends Licensing {
   readonly type: 'licenseGoExchange';
 }

@@ -9,7 +9,6 @@ import { repetitions } from '../scripts.ts';
 import type { MaintenancePlan, Repetition } from '../world.ts';
 import { type JobFields, jobFields, jobWarnings, knownJob } from './agent-checks.ts';
 
-/** What `planMaintenanceJob` is given. */
 export interface PlanMaintenanceJob extends JobFields {
   readonly type: 'planMaintenanceJob';
   /** Time of day, `22:00`: the next such one. */

@@ -4,7 +4,6 @@ import { knownNode, theNode } from '../../windows/commands/computer-checks.ts';
 import { putLicence } from '../agent-changes.ts';
 import { licenceOf } from '../agents.ts';
 
-/** What `revokeGoExchangeLicence` is given. */
 export interface RevokeGoExchangeLicence {
   readonly type: 'revokeGoExchangeLicence';
   readonly node: string;

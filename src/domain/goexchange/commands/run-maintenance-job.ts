@@ -4,7 +4,6 @@ import { theNode } from '../../windows/commands/computer-checks.ts';
 import { beginMaintenance } from '../runs.ts';
 import { idleAgent, type JobFields, jobFields, jobWarnings, knownJob, theJob } from './agent-checks.ts';
 
-/** What `runMaintenanceJob` is given. */
 export interface RunMaintenanceJob extends JobFields {
   readonly type: 'runMaintenanceJob';
 }

@@ -5,7 +5,6 @@ import { runningMaintenance } from '../agents.ts';
 import { endMaintenance } from '../runs.ts';
 import { runningAgent } from './agent-checks.ts';
 
-/** What `stopMaintenanceJob` is given. */
 export interface StopMaintenanceJob {
   readonly type: 'stopMaintenanceJob';
   readonly node: string;

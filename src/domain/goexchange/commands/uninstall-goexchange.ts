@@ -5,7 +5,6 @@ import { mustAdministerNode } from '../../windows/commands/logon-support.ts';
 import { putPlan } from '../plans.ts';
 import { idleAgent } from './agent-checks.ts';
 
-/** What `uninstallGoExchange` is given. */
 export interface UninstallGoExchange {
   readonly type: 'uninstallGoExchange';
   readonly node: string;

@@ -5,7 +5,6 @@ import { theNode } from '../../windows/commands/computer-checks.ts';
 import { putPlan } from '../plans.ts';
 import { type JobFields, jobFields, knownJob, theJob } from './agent-checks.ts';
 
-/** What `unplanMaintenanceJob` is given. */
 export interface UnplanMaintenanceJob extends JobFields {
   readonly type: 'unplanMaintenanceJob';
 }

@@ -5,7 +5,6 @@ import type { CableId, PortId } from '../../core/ids.ts';
 import { plugFits } from '../devices.ts';
 import type { CableKind } from '../world.ts';
 
-/** What `connectCable` is given. */
 export interface ConnectCable {
   readonly type: 'connectCable';
   readonly cableKind: CableKind;

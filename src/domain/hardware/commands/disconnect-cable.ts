@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
 import { cableAt } from '../../core/tables.ts';
 
-/** What `disconnectCable` is given. */
 export interface DisconnectCable {
   readonly type: 'disconnectCable';
   readonly port: PortId;

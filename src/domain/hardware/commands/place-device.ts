@@ -67,7 +67,15 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
     const part = must(shelfDevice(tx.world, model));
     const { deviceKind, heightUnits, ports, uplink, listing, slots, edition, windowsComponents } = part;
     const id = addDevice(tx, {
-      ...{ name, model, rack, unit, deviceKind, heightUnits, ports, uplink, switchedOn: false },
+      name,
+      model,
+      rack,
+      unit,
+      deviceKind,
+      heightUnits,
+      ports,
+      uplink,
+      switchedOn: false,
       ...(listing === 'cluster' ? {} : { listing }),
       ...(slots === 0 ? {} : { slots }),
     });

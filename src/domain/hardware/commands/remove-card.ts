@@ -7,7 +7,6 @@ import type { Device, FittedCard } from '../world.ts';
 import { knownSlot } from './fit-card.ts';
 import { knownDevice, restocked, shelfOf, switchedOff, unplugged } from './shelf-support.ts';
 
-/** What `removeCard` is given. */
 export interface RemoveCard {
   readonly type: 'removeCard';
   readonly device: string;

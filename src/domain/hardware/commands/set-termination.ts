@@ -5,7 +5,6 @@ import type { PortId } from '../../core/ids.ts';
 import { scsiHolder } from '../scsi-bus.ts';
 import { settableBus } from './shelf-support.ts';
 
-/** What `setTermination` is given. */
 export interface SetTermination {
   readonly type: 'setTermination';
   readonly port: PortId;

@@ -5,7 +5,6 @@ import { isBroken, mend } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultFields } from './inject-fault.ts';
 
-/** What `healFault` is given. */
 export interface HealFault {
   readonly type: 'healFault';
   readonly fault: FaultKind;

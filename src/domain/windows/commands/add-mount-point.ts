@@ -6,7 +6,6 @@ import { theNode } from './computer-checks.ts';
 import { sharedUse, theDisk, usableDisk } from './disk-support.ts';
 import { goodMountPath, mountAt } from './mount-support.ts';
 
-/** What `addMountPoint` is given. */
 export interface AddMountPoint {
   readonly type: 'addMountPoint';
   readonly node: string;

@@ -7,7 +7,6 @@ import { failJob } from '../failed-jobs.ts';
 import type { Job } from '../world.ts';
 import { runningNode } from './computer-checks.ts';
 
-/** What `cancelBackup` is given. */
 export interface CancelBackup {
   readonly type: 'cancelBackup';
   readonly node: string;

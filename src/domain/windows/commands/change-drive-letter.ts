@@ -6,7 +6,6 @@ import { writeToVolume } from '../shared-volumes.ts';
 import { theNode } from './computer-checks.ts';
 import { driveLetter, freeLetter, mailUnderLetter, sharedUse, theDisk, usableDisk } from './disk-support.ts';
 
-/** What `changeDriveLetter` is given. */
 export interface ChangeDriveLetter {
   readonly type: 'changeDriveLetter';
   readonly node: string;

@@ -7,7 +7,6 @@ import { addressHolder, boundAddresses, eachOnce } from './address-support.ts';
 import { runningNode } from './computer-checks.ts';
 import { connectionOf, goodConnectionName } from './connection-names.ts';
 
-/** What `configureConnection` is given. */
 export interface ConfigureConnection {
   readonly type: 'configureConnection';
   readonly node: string;

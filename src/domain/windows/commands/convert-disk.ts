@@ -8,7 +8,6 @@ import { volumeName } from '../volumes.ts';
 import { theNode } from './computer-checks.ts';
 import { notBeingFormatted, notClusterDisk, sharedUse, theDisk, usableDisk } from './disk-support.ts';
 
-/** What `convertDisk` is given. */
 export interface ConvertDisk {
   readonly type: 'convertDisk';
   readonly node: string;

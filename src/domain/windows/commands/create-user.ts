@@ -6,7 +6,6 @@ import { accountNamed } from '../accounts.ts';
 import type { AtDesk } from './directory-support.ts';
 import { administersDomain, deskField, goodPassword } from './directory-support.ts';
 
-/** What `createUser` is given. */
 export interface CreateUser extends AtDesk {
   readonly type: 'createUser';
   readonly name: string;

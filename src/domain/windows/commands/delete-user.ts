@@ -13,7 +13,6 @@ import {
   theAccount,
 } from './directory-support.ts';
 
-/** What `deleteUser` is given. */
 export interface DeleteUser extends AtDesk {
   readonly type: 'deleteUser';
   readonly name: string;

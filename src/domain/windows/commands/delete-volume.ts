@@ -5,7 +5,6 @@ import { loseVolume } from '../shared-volumes.ts';
 import { volumeName } from '../volumes.ts';
 import { notBeingFormatted, notClusterDisk, sharedUse, theDisk, usableDisk } from './disk-support.ts';
 
-/** What `deleteVolume` is given. */
 export interface DeleteVolume {
   readonly type: 'deleteVolume';
   readonly node: string;

@@ -22,7 +22,6 @@ import {
 } from './disk-support.ts';
 import { goodMountPath, mountAt } from './mount-support.ts';
 
-/** What `formatVolume` is given. */
 export interface FormatVolume {
   readonly type: 'formatVolume';
   readonly node: string;

@@ -3,7 +3,6 @@ import { judge, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sharedUse, theDisk, usableDisk } from './disk-support.ts';
 
-/** What `initialiseDisk` is given. */
 export interface InitialiseDisk {
   readonly type: 'initialiseDisk';
   readonly node: string;

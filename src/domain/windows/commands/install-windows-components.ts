@@ -7,7 +7,6 @@ import { startJob } from '../jobs.ts';
 import type { JobOf, WindowsComponent } from '../world.ts';
 import { noJob, runningNode, theNode } from './computer-checks.ts';
 
-/** What `installWindowsComponents` is given. */
 export interface InstallWindowsComponents {
   readonly type: 'installWindowsComponents';
   readonly node: string;

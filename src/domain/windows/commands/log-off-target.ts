@@ -8,7 +8,6 @@ import { diskHolders } from '../storage.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 import { knownTarget, putTarget, targetState, theTarget } from './iscsi-support.ts';
 
-/** What `logOffTarget` is given. */
 export interface LogOffTarget {
   readonly type: 'logOffTarget';
   readonly node: string;

@@ -3,7 +3,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { loggedOnUser } from '../security.ts';
 import { noJob, runningNode, theNode } from './computer-checks.ts';
 
-/** What `logOff` is given. */
 export interface LogOff {
   readonly type: 'logOff';
   readonly node: string;

@@ -12,7 +12,6 @@ import type { ComputerNode } from '../world.ts';
 import { theNode } from './computer-checks.ts';
 import { mailUnderLetter, notBeingFormatted, theDisk, usableDisk } from './disk-support.ts';
 
-/** What `removeDriveLetter` is given. */
 export interface RemoveDriveLetter {
   readonly type: 'removeDriveLetter';
   readonly node: string;

@@ -2,7 +2,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { GroupFields } from './group-support.ts';
 import { groupCommand } from './group-support.ts';
 
-/** What `removeFromGroup` is given. */
 export interface RemoveFromGroup extends GroupFields {
   readonly type: 'removeFromGroup';
 }

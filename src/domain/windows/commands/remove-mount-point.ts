@@ -5,7 +5,6 @@ import { dismountLostStores } from '../../exchange/mail-paths.ts';
 import { mountPath } from '../volumes.ts';
 import { theDisk, usableDisk } from './disk-support.ts';
 
-/** What `removeMountPoint` is given. */
 export interface RemoveMountPoint {
   readonly type: 'removeMountPoint';
   readonly node: string;

@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 import { knownTarget, putTarget, targetState } from './iscsi-support.ts';
 
-/** What `removePersistentTarget` is given. */
 export interface RemovePersistentTarget {
   readonly type: 'removePersistentTarget';
   readonly node: string;

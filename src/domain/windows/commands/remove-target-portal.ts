@@ -4,7 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { initiatorOf } from '../iscsi.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 
-/** What `removeTargetPortal` is given. */
 export interface RemoveTargetPortal {
   readonly type: 'removeTargetPortal';
   readonly node: string;

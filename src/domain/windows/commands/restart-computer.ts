@@ -3,7 +3,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { theNode } from './computer-checks.ts';
 import { canEndWindows } from './shut-down-computer.ts';
 
-/** What `restartComputer` is given. */
 export interface RestartComputer {
   readonly type: 'restartComputer';
   readonly node: string;

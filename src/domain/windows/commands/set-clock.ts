@@ -5,7 +5,6 @@ import { kerberosSkewMs } from '../clock.ts';
 import { setClockOf } from '../clock-changes.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 
-/** What `setClock` is given. */
 export interface SetClock {
   readonly type: 'setClock';
   readonly node: string;

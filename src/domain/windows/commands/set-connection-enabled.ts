@@ -5,7 +5,6 @@ import { addressConflict } from '../network.ts';
 import { runningNode } from './computer-checks.ts';
 import { connectionOf } from './connection-names.ts';
 
-/** What `setConnectionEnabled` is given. */
 export interface SetConnectionEnabled {
   readonly type: 'setConnectionEnabled';
   readonly node: string;

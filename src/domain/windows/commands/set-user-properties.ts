@@ -10,7 +10,6 @@ import {
   theAccount,
 } from './directory-support.ts';
 
-/** What `setUserProperties` is given. */
 export interface SetUserProperties extends AtDesk {
   readonly type: 'setUserProperties';
   readonly name: string;

@@ -6,7 +6,6 @@ import type { World } from '../../core/world.ts';
 import { runningJobs } from '../computers.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 
-/** What `shutDownComputer` is given. */
 export interface ShutDownComputer {
   readonly type: 'shutDownComputer';
   readonly node: string;

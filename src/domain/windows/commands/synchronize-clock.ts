@@ -5,7 +5,6 @@ import { setClockOf } from '../clock-changes.ts';
 import { reachesDirectory } from '../network.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 
-/** What `synchronizeClock` is given. */
 export interface SynchronizeClock {
   readonly type: 'synchronizeClock';
   readonly node: string;

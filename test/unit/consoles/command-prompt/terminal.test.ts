@@ -35,7 +35,13 @@ describe('a window', () => {
     expect(terminal.history).toEqual(['cluster group Nobody', 'ver']);
     expect(terminal.entries.map(({ kind }) => kind)).toEqual([
       'greeting',
-      ...['typed', 'output', 'typed', 'output', 'typed', 'output', 'typed'],
+      'typed',
+      'output',
+      'typed',
+      'output',
+      'typed',
+      'output',
+      'typed',
     ]);
     expect(typeLines(session, newTerminal('NODE1'), ['cluster group Nobody']).terminal.place.errorLevel).toBe(
       5013,

@@ -33,8 +33,15 @@ import { Room } from './room.ts';
 const configured = (node: string, address: string) =>
   ({
     type: 'configureConnection',
-    ...{ node, adapter: 'nic1', name: 'Public', address, mask: '255.255.0.0', gateway: '' },
-    ...{ dns: ['10.1.0.10'], registerInDns: true, netbios: true },
+    node,
+    adapter: 'nic1',
+    name: 'Public',
+    address,
+    mask: '255.255.0.0',
+    gateway: '',
+    dns: ['10.1.0.10'],
+    registerInDns: true,
+    netbios: true,
   }) as const;
 
 describe('the list of connections', () => {

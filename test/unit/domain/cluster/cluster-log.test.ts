@@ -51,10 +51,19 @@ describe('cluster.log', () => {
   it('tells on the survivor of lost heartbeats, regroup, challenge and take-over, in this order', () => {
     const told = typesOf(sinceCut('NODE2'));
     const wanted = [
-      ...['network.communicationLost', 'regroup.stage.activate', 'quorum.challenged.challenger'],
-      ...['regroup.stage.pruning', 'quorum.acquired', 'regroup.stage.cleanup1', 'node.removed'],
-      ...['resource.stateChanged.lost', 'regroup.stage.stabilized', 'group.failingOver.to'],
-      ...['group.bringingOnline', 'resource.starting', 'group.online'],
+      'network.communicationLost',
+      'regroup.stage.activate',
+      'quorum.challenged.challenger',
+      'regroup.stage.pruning',
+      'quorum.acquired',
+      'regroup.stage.cleanup1',
+      'node.removed',
+      'resource.stateChanged.lost',
+      'regroup.stage.stabilized',
+      'group.failingOver.to',
+      'group.bringingOnline',
+      'resource.starting',
+      'group.online',
     ];
     const places = wanted.map((type) => told.indexOf(type));
     expect(places).not.toContain(-1);

@@ -81,7 +81,9 @@ const singles = (group: string): readonly Command[] => [
   { ...address, group, resourceType: 'IP Address', dependsOn: [] },
   { ...name, group, resourceType: 'Network Name', dependsOn: ['PRINT IP Address'] },
   {
-    ...{ ...spooler, possibleOwners: ['NODE2'], dependsOn: ['PRINT Network Name'] },
+    ...spooler,
+    possibleOwners: ['NODE2'],
+    dependsOn: ['PRINT Network Name'],
     type: 'createResource',
     group,
   },

@@ -14,17 +14,30 @@ import { roomWithShelf } from '../../../support/shelf.ts';
 import { type as typeLine } from '../../prompt/support.ts';
 
 const cable = (cableKind: 'lan' | 'crossover' | 'power', from: PortId, to: PortId): Command => ({
-  ...{ type: 'connectCable', cableKind },
-  ...{ from, to },
+  type: 'connectCable',
+  cableKind,
+  from,
+  to,
 });
 const address = (node: string, adapter: string, value: string): Command => ({
-  ...{ type: 'configureConnection', node, adapter, name: `LAN ${adapter}`, address: value },
-  ...{ mask: '255.255.255.0', gateway: '', dns: [], registerInDns: false, netbios: false },
+  type: 'configureConnection',
+  node,
+  adapter,
+  name: `LAN ${adapter}`,
+  address: value,
+  mask: '255.255.255.0',
+  gateway: '',
+  dns: [],
+  registerInDns: false,
+  netbios: false,
 });
 const portal = '192.168.130.101';
 const add = (node: string, value = portal): Command => ({ type: 'addTargetPortal', node, address: value });
 const logOn = (node: string, persistent = true): Command => ({
-  ...{ type: 'logOnTarget', node, target: 'STORE', persistent },
+  type: 'logOnTarget',
+  node,
+  target: 'STORE',
+  persistent,
 });
 const reasonOf = (run: Run, command: Command) => {
   const verdict = run.try(command);
@@ -104,7 +117,9 @@ describe('an array on the LAN (T-18)', () => {
     expect(storagePathCount(run.world, 'node:NODE1', 'disk:3')).toBe(1);
     run.do(cable('lan', 'STORE/b0', 'SW/9'));
     run.do({
-      ...{ type: 'setPortalAddress', port: 'STORE/b0', address: '192.168.130.102' },
+      type: 'setPortalAddress',
+      port: 'STORE/b0',
+      address: '192.168.130.102',
       mask: '255.255.255.0',
     });
     expect(storagePathCount(run.world, 'node:NODE1', 'disk:3')).toBe(2);
@@ -200,7 +215,10 @@ describe('the iSCSI initiator (T-18)', () => {
 
 describe('the address of an iSCSI port (T-18)', () => {
   const set = (port: PortId, value: string, mask = '255.255.255.0'): Command => ({
-    ...{ type: 'setPortalAddress', port, address: value, mask },
+    type: 'setPortalAddress',
+    port,
+    address: value,
+    mask,
   });
 
   it('is one that nobody has, and is set while the array is on', () => {

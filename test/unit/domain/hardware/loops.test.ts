@@ -6,12 +6,17 @@ import { Run } from '../../../support/run.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';
 
 const plug = (from: PortId, to: PortId, cableKind: 'fc' | 'power' = 'fc'): Command => ({
-  ...{ type: 'connectCable', cableKind },
-  ...{ from, to },
+  type: 'connectCable',
+  cableKind,
+  from,
+  to,
 });
 const place = (name: string, unit: number): Command => ({
-  ...{ type: 'placeDevice', model: 'fc-hub-8', name },
-  ...{ rack: 'A', unit },
+  type: 'placeDevice',
+  model: 'fc-hub-8',
+  name,
+  rack: 'A',
+  unit,
 });
 
 /** Both nodes and the array on one hub, everything on. */

@@ -6,7 +6,9 @@ import { Run } from '../../../support/run.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';
 
 const team = (...adapters: string[]): Command => ({
-  ...{ type: 'teamAdapters', node: 'NODE1', name: 'Team' },
+  type: 'teamAdapters',
+  node: 'NODE1',
+  name: 'Team',
   adapters,
 });
 const dissolve = (adapter: string): Command => ({ type: 'dissolveTeam', node: 'NODE1', adapter });

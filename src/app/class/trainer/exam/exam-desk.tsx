@@ -47,7 +47,7 @@ export function ExamDesk({ classId }: { readonly classId: string }) {
         ) : (
           <Candidates now={now} act={act} />
         )}
-        {now.appeals.length > 0 && <Appeals {...{ classId, now, act }} />}
+        {now.appeals.length > 0 && <Appeals classId={classId} now={now} act={act} />}
         <p className="class-quiet">
           <a href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>{t('desk.back')}</a>
         </p>

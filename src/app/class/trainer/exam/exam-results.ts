@@ -8,15 +8,15 @@ import { stateOf } from './candidate-state.ts';
 export function examResultsOf({ candidates, clock }: HeldOverview, t: TFunction<'class'>): string {
   const head = [
     ...(['name', 'state', 'done', 'extra'] as const).map((column) => t(`exam.col.${column}`)),
-    ...[t('exam.points'), t('exam.isPassed')],
+    t('exam.points'),
+    t('exam.isPassed'),
   ];
   const lines = candidates.map((one) => [
-    ...[
-      one.name,
-      t(`exam.state.${stateOf({ ...one, isAskedFor: false }, clock)}`),
-      `${one.done} / ${one.tasks}`,
-    ],
-    ...[one.now.extraMinutes, one.points ?? ''],
+    one.name,
+    t(`exam.state.${stateOf({ ...one, isAskedFor: false }, clock)}`),
+    `${one.done} / ${one.tasks}`,
+    one.now.extraMinutes,
+    one.points ?? '',
     one.points === null ? '' : t(one.isPassed ? 'exam.yes' : 'exam.no'),
   ]);
   return tableText([head, ...lines]);
