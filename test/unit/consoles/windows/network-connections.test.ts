@@ -39,7 +39,7 @@ const configured = (node: string, address: string) =>
     address,
     mask: '255.255.0.0',
     gateway: '',
-    dns: ['10.1.0.10'],
+    dns: ['10.1.0.10'] as string[],
     registerInDns: true,
     netbios: true,
   }) as const;
