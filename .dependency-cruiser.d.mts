@@ -2,6 +2,8 @@ import type { IForbiddenRuleType } from 'dependency-cruiser';
 
 /** Subjects of the engine, from the lowest up. */
 export const SUBJECTS: readonly string[];
+/** The folders of `src/app`, lowest layer first. */
+export const APP_LAYERS: readonly string[];
 export interface FolderRow {
   readonly imports: readonly string[];
   readonly types: readonly string[];

@@ -135,6 +135,42 @@ export const SUBJECTS = [
   'engine',
 ];
 
+/**
+ * The folders of `src/app`, lowest layer first. A folder can import only itself and earlier folders.
+ * Type-only and dynamic imports count. See `docs/app.md`.
+ */
+export const APP_LAYERS = [
+  'styles',
+  'routes',
+  'store',
+  'api',
+  'updates',
+  'progress',
+  'services',
+  'shell',
+  'custom-levels',
+  'game',
+  'saves',
+  'pager',
+  'rack-room',
+  'briefing',
+  'coach',
+  'handbook',
+  'play',
+  'debrief',
+  'questions',
+  'try-it',
+  'exam',
+  'hosted-exam',
+  'practice',
+  'class',
+  'instructor',
+  'editor',
+  'daily-challenge',
+  'screens',
+  'lms',
+];
+
 /** The file through which others import a folder. */
 const doorFile = (folder) => SIDE_DOORS[folder] ?? `src/${folder}/index.ts`;
 
@@ -196,6 +232,22 @@ const subjectRules = SUBJECTS.slice(0, -1).map((subject, index) =>
   ),
 );
 
+const appFolders = APP_LAYERS.map((layer) => inside(`app/${layer}`));
+const unlistedAppFolder = { path: '^src/app/[^/]+/', pathNot: appFolders };
+
+const appRules = [
+  ...APP_LAYERS.map((layer, index) =>
+    error(
+      `app-layers-above-${layer}`,
+      `app/${layer} cannot import a higher layer or an entry point. Move the shared code to a lower layer.`,
+      { path: appFolders[index] },
+      { path: inside('app'), pathNot: appFolders.slice(0, index + 1) },
+    ),
+  ),
+  error('from-unlisted-app-folder', 'Add the folder to APP_LAYERS.', unlistedAppFolder, {}),
+  error('to-unlisted-app-folder', 'Add the folder to APP_LAYERS.', {}, unlistedAppFolder),
+];
+
 const generalRules = [
   error(
     'xstate-in-kernel-host-only',
@@ -256,7 +308,7 @@ const generalRules = [
 ];
 
 export default {
-  forbidden: [...folderRules, ...subjectRules, ...generalRules],
+  forbidden: [...folderRules, ...subjectRules, ...appRules, ...generalRules],
   options: {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '\\.(css|svg|png|json)(\\?|$)' },

@@ -14,13 +14,13 @@ import { textsPlugin } from './scripts/vite/texts-plugin.ts';
 
 /** The app without `main.tsx`, which waits at its top level: whatever shared its chunk would wait for it, and it for them. */
 const SHELL =
-  /rolldown.runtime|node_modules[\\/](?:react|react-dom|scheduler|i18next|react-i18next)[\\/]|src[\\/]app[\\/](?:app|services|lazy-import|play[\\/]room[\\/](?:hurry|scene-code))\.tsx?$/;
+  /rolldown.runtime|node_modules[\\/](?:react|react-dom|scheduler|i18next|react-i18next)[\\/]|src[\\/]app[\\/](?:app|services[\\/]services|lazy-import|play[\\/]hurry|rack-room[\\/]scene-code)\.tsx?$/;
 
 /** What only the screens of the servers tell of: their logs and their load. */
 const RECORDS = /src[\\/](?:domain[\\/]records|content[\\/](?:windows-event|cluster-log)[^\\/]*\.ts)/;
 
 const ROOM =
-  /src[\\/](?:kernel|domain|session|content|rack[\\/]model|app[\\/](?:game|play))[\\/]|node_modules[\\/](?:xstate|zod[\\/]v4[\\/](?:mini|locales|core(?![\\/].*json-schema)))[\\/]/;
+  /src[\\/](?:kernel|domain|session|content|rack[\\/]model|app[\\/](?:game|pager|rack-room|play))[\\/]|node_modules[\\/](?:xstate|zod[\\/]v4[\\/](?:mini|locales|core(?![\\/].*json-schema)))[\\/]/;
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const licenses = licenseNotices();

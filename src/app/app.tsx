@@ -6,24 +6,24 @@ import { type MouseEvent, type ReactNode, Suspense, useEffect, useMemo, useRef }
 import { useTranslation } from 'react-i18next';
 import { loadTexts } from '#i18n';
 import { lazyView } from '#ui';
-import { isOwnId, levelOfWorkshop, workshopOf } from './own/own-levels.ts';
 import { hrefOf, type Route, sameScreen } from './routes/route.ts';
 import { useRoute } from './routes/use-route.ts';
 import { CourseScreen } from './screens/course/course-screen.tsx';
 import { TitleScreen } from './screens/title/title-screen.tsx';
-import { useServices } from './services.ts';
+import { useServices } from './services/services.ts';
 import { Announcer } from './shell/announcer.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { useLevelTitle } from './shell/level-title.ts';
 import { Loading } from './shell/loading.tsx';
 import { NewBuildNotice } from './shell/new-build-notice.tsx';
 import { useStore } from './store/external-store.ts';
+import { isOwnId, levelOfWorkshop, workshopOf } from './store/own-levels.ts';
 
 const SettingsScreen = lazyView(
   async () => (await import('./screens/settings/settings-screen.tsx')).SettingsScreen,
 );
 const BriefingScreen = lazyWithTexts(
-  async () => (await import('./screens/briefing/briefing-screen.tsx')).BriefingScreen,
+  async () => (await import('./briefing/briefing-screen.tsx')).BriefingScreen,
 );
 const PlayScreen = lazyWithTexts(async () => (await import('./play/play-screen.tsx')).PlayScreen);
 const DebriefScreen = lazyWithTexts(async () => (await import('./debrief/debrief-screen.tsx')).DebriefScreen);
@@ -33,20 +33,20 @@ const PracticeScreen = lazyWithTexts(
   'practice',
 );
 const SkillsScreen = lazyWithTexts(
-  async () => (await import('./skills/skills-screen.tsx')).SkillsScreen,
+  async () => (await import('./screens/skills/skills-screen.tsx')).SkillsScreen,
   'practice',
 );
 const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
   'handbook',
 );
-const TryScreen = lazyWithTexts(async () => (await import('./try/try-screen.tsx')).TryScreen, 'practice');
+const TryScreen = lazyWithTexts(async () => (await import('./try-it/try-screen.tsx')).TryScreen, 'practice');
 const ClassScreen = lazyWithTexts(
   async () => (await import('./class/class-screen.tsx')).ClassScreen,
   'class',
 );
 const TrainerScreen = lazyWithTexts(
-  async () => (await import('./class/trainer/trainer-screen.tsx')).TrainerScreen,
+  async () => (await import('./instructor/trainer-screen.tsx')).TrainerScreen,
   'class',
 );
 const CertificateScreen = lazyWithTexts(

@@ -1,4 +1,4 @@
-import { reloadForWant } from './new-build.ts';
+import { reloadForWant } from './updates/new-build.ts';
 
 /** Files that are there or on their way, by address; what failed is not in it. */
 const files = new Map<string, Promise<void>>();

@@ -5,4 +5,5 @@ export { type DeskRow, deskRow } from './desk-row.ts';
 export { Follower } from './follower.ts';
 export { withdrawnIn } from './given-orders.ts';
 export * from './messages.ts';
+export { attemptStatus, byNeed, type Need, needOf } from './needs.ts';
 export { isNumberedName, numberedName } from './numbered-name.ts';

@@ -1,4 +1,5 @@
-import type { Exam } from './exam-schema.ts';
+import { type Exam, limitOf } from './exam-schema.ts';
+import { type Act, afterAct, type Sitting } from './sitting.ts';
 
 /** How much of an exam's time was used, and what the clock on the wall said then. */
 export interface TimeUsed {
@@ -13,6 +14,20 @@ export function usedOnReturn(
   exam: Pick<Exam, 'saveAndReturn'>,
 ): number {
   return exam.saveAndReturn ? usedMs : usedMs + Math.max(0, now - seenAt);
+}
+
+/** Advances the exam timer and applies an action. At the time limit, the exam ends and the action is ignored. */
+export function advanceExam(
+  current: TimeUsed & { readonly sitting: Sitting },
+  exam: Pick<Exam, 'minutes'>,
+  time: TimeUsed,
+  act: Act | null,
+): TimeUsed & { readonly sitting: Sitting } {
+  // Another tab may be ahead.
+  const usedMs = Math.min(limitOf(exam), Math.max(current.usedMs, time.usedMs));
+  const done = usedMs === limitOf(exam) ? ({ act: 'finish' } as const) : act;
+  const sitting = done === null ? current.sitting : afterAct(current.sitting, done, usedMs);
+  return { sitting, usedMs, seenAt: time.seenAt };
 }
 
 /** How often an exam can still be begun; when there is none left, from when on there is. */

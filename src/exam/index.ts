@@ -4,6 +4,7 @@ export * from './evidence.ts';
 export * from './exam-schema.ts';
 export * from './exam-time.ts';
 export * from './held/as-asked.ts';
+export { byState, stateOf } from './held/candidate-state.ts';
 export * from './held/held-time.ts';
 export type * from './held/held-types.ts';
 export * from './item-schema.ts';

@@ -78,6 +78,8 @@ describe('boundaries', () => {
       expect(plants, `${name} has no planted violation`).not.toEqual([]);
       const expected = plants.map(({ path }) => `${name} in ${path}`);
       expect(caught.filter((entry) => expected.includes(entry))).not.toEqual([]);
+      // A cycle is reported for only one of its files.
+      if (name !== 'no-circular') expect(expected.filter((entry) => !caught.includes(entry))).toEqual([]);
     });
   });
 });

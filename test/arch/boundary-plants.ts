@@ -1,4 +1,4 @@
-import { SUBJECTS } from '../../.dependency-cruiser.mjs';
+import { APP_LAYERS, SUBJECTS } from '../../.dependency-cruiser.mjs';
 
 /** One file that breaks exactly one boundary rule. */
 export interface Plant {
@@ -89,6 +89,12 @@ export const SOUND_TREE: Readonly<Record<string, string>> = {
     .map((folder) => `import '#${folder}';`)
     .concat("import '#domain/selectors';", 'export const main = 1;')
     .join('\n'),
+  ...Object.fromEntries(
+    APP_LAYERS.map((layer, index) => [
+      `src/app/${layer}/layer.ts`,
+      importing(index === 0 ? '#kernel' : `../${APP_LAYERS[index - 1]}/layer.ts`),
+    ]),
+  ),
   'src/app/index.ts': "export * from './main.ts';\n",
   'src/cli/index.ts': "export * from './main.ts';\n",
 };
@@ -125,6 +131,25 @@ export const BOUNDARY_PLANTS: readonly Plant[] = [
     path: `src/domain/${subject}/plant-upwards.ts`,
     source: importing('../engine/steps.ts'),
   })),
+  ...APP_LAYERS.flatMap((layer, index) => {
+    const next = APP_LAYERS[index + 1];
+    const above = next === undefined ? '../main.ts' : `../${next}/layer.ts`;
+    return Object.entries({
+      value: importing(above),
+      type: `import type * as above from '${above}';\nexport type Planted = typeof above;\n`,
+      dynamic: `export const planted = () => import('${above}');\n`,
+    }).map(([kind, source]) => ({
+      rule: `app-layers-above-${layer}`,
+      path: `src/app/${layer}/plant-${kind}.ts`,
+      source,
+    }));
+  }),
+  { rule: 'from-unlisted-app-folder', path: 'src/app/unlisted/plant.ts', source: importing('#kernel') },
+  {
+    rule: 'to-unlisted-app-folder',
+    path: 'src/app/plant-unlisted.ts',
+    source: importing('./unlisted/plant.ts'),
+  },
   {
     rule: 'xstate-in-kernel-host-only',
     path: 'src/kernel/plant-second-host.ts',

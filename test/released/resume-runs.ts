@@ -4,7 +4,7 @@ import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
 import { createSession, recordRun, type SaveFile, type Session } from '#session';
-import { runFrom } from '../../src/app/exam/held/run-from.ts';
+import { runFrom } from '../../src/app/hosted-exam/run-from.ts';
 import { levelCalled } from '../levels/support.ts';
 import { DeskClient, type StoredSeat } from '../support/class/desk-client.ts';
 import { evidenceVerdict } from '../support/class/evidence-verdict.ts';

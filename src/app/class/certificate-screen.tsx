@@ -3,9 +3,9 @@ import { useTranslation } from 'react-i18next';
 import type { CertificateAnswer } from '#exam';
 import { textsFor } from '#i18n';
 import type { Result } from '#kernel';
+import { askServer, type Refused } from '../api/ask-server.ts';
+import { errorText } from '../api/error-text.ts';
 import { navigate } from '../routes/use-route.ts';
-import { askServer, type Refused } from './ask-server.ts';
-import { errorText } from './error-text.ts';
 import './class.css';
 
 /** Tells everybody who has a certificate in his hands whether this server has issued it, and whether it still holds. */

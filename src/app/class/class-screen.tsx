@@ -5,7 +5,7 @@ import { loadTexts } from '#i18n';
 import { lazyView } from '#ui';
 import { RoomScreen } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { ClassStrip } from './class-strip.tsx';
@@ -17,7 +17,7 @@ import './class.css';
 /** Exams and their texts are fetched by those who take one. */
 const HeldScreen = lazyView(async () => {
   const [{ HeldScreen: screen }] = await Promise.all([
-    import('../exam/held/held-screen.tsx'),
+    import('../hosted-exam/held-screen.tsx'),
     loadTexts('practice'),
   ]);
   return screen;

@@ -1,6 +1,6 @@
-import type { Services } from '../services.ts';
+import { askServer } from '../api/ask-server.ts';
+import type { Services } from '../services/services.ts';
 import type { Keeper } from '../store/keeper.ts';
-import { askServer } from './ask-server.ts';
 import { readSeat, storeToken } from './kept-seat.ts';
 
 /** A request for a taken seat is stored separately, so that it cannot replace a seat that this browser already has. */

@@ -1,9 +1,9 @@
 import { type FormEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Refused } from '../api/ask-server.ts';
+import { errorText } from '../api/error-text.ts';
 import { navigate } from '../routes/use-route.ts';
-import { useServices } from '../services.ts';
-import type { Refused } from './ask-server.ts';
-import { errorText } from './error-text.ts';
+import { useServices } from '../services/services.ts';
 import { join } from './join-class.ts';
 
 /** Asks for the number of a class and a name in it; of an exam perhaps for its password. */

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { takeLaunched } from './open-seat.ts';

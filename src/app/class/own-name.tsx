@@ -1,8 +1,8 @@
 import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isNumberedName } from '#classroom';
-import type { Refused } from './ask-server.ts';
-import { errorText } from './error-text.ts';
+import type { Refused } from '../api/ask-server.ts';
+import { errorText } from '../api/error-text.ts';
 import type { OpenSeat } from './open-seat.ts';
 
 /** Who the trainee is in the class. Who came without a name may choose one. */

@@ -2,8 +2,8 @@ import { type CSSProperties, useCallback, useEffect, useLayoutEffect, useRef, us
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
-import type { RoomHandle } from '../play/room/room-pane.tsx';
-import type { View } from '../play/tab-bar.tsx';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import type { View } from '../rack-room/view.ts';
 import { announce } from '../shell/announcements.ts';
 import { type Box, boxAround, cornersOf, placeBubble } from './place-bubble.ts';
 import { pointAtNext } from './point.ts';

@@ -2,10 +2,10 @@ import type { CommandOf } from '#domain';
 import { rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
-import { plugIn, pressPower } from '../play/act.ts';
-import type { RoomHandle } from '../play/room/room-pane.tsx';
-import type { RoomPlace } from '../play/room/room-place.ts';
-import { portText } from '../play/wiring/port-text.ts';
+import { plugIn, pressPower } from '../rack-room/act.ts';
+import { portText } from '../rack-room/port-text.ts';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import type { RoomPlace } from '../rack-room/room-place.ts';
 import type { Box } from './place-bubble.ts';
 import { boxOf, findNamed, isUsable, type Pointer, pressed } from './pointer.ts';
 

@@ -3,7 +3,7 @@ import type { Command } from '#domain';
 import { usersWithoutMail } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
-import type { RoomHandle } from '../play/room/room-pane.tsx';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import { nextStep } from './next-step.ts';
 import { pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPower } from './point-in-room.ts';

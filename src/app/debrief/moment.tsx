@@ -6,7 +6,7 @@ import type { Session } from '#session';
 import { lazyView } from '#ui';
 import { clockText } from '../play/clock-text.ts';
 import { loadConsoles } from '../play/load-consoles.ts';
-import { RoomPane } from '../play/room/room-pane.tsx';
+import { RoomPane } from '../rack-room/room-pane.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { stillSession } from './still-session.ts';
 

@@ -5,7 +5,7 @@ import { lazyView } from '#ui';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 
 const ReadingList = lazyView(async () => {
-  const [code] = await Promise.all([import('../handbook/reading-list.tsx'), loadTexts('handbook')]);
+  const [code] = await Promise.all([import('./reading-list.tsx'), loadTexts('handbook')]);
   return code.ReadingList;
 });
 

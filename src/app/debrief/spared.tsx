@@ -5,7 +5,7 @@ import { type Session, type Spared, type SparedByAll, type StoodWeakness, tryMen
 import { enterSession } from '../game/enter-game.ts';
 import { clockText } from '../play/clock-text.ts';
 import { navigate } from '../routes/use-route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import type { SparedSearch } from './use-replays.ts';
 import './spared.css';
 

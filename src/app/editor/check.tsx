@@ -1,7 +1,7 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LazyProofPanel } from '../own/lazy-proof-panel.tsx';
-import { LevelProblems } from '../screens/course/level-problems.tsx';
+import { LazyProofPanel } from '../custom-levels/lazy-proof-panel.tsx';
+import { LevelProblems } from '../custom-levels/level-problems.tsx';
 import { focusSection, Section } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 

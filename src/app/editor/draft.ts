@@ -8,11 +8,17 @@ import {
   type Workshop,
 } from '#authoring';
 import type { WrittenLevel, WrittenStep } from '#levels';
-import { bytesOf, type CheckedLevel, compiledOf, ownLevelOf, presetFiles } from '../own/compile-own.ts';
-import { keepLevelFiles, type LevelTexts, readKeptLevel } from '../own/level-store.ts';
-import { workshopText } from '../own/load-own-level.ts';
-import { type LevelProblem, problemOf } from '../own/take-levels.ts';
-import type { Services } from '../services.ts';
+import {
+  bytesOf,
+  type CheckedLevel,
+  compiledOf,
+  ownLevelOf,
+  presetFiles,
+} from '../custom-levels/compile-own.ts';
+import { keepLevelFiles, type LevelTexts, readKeptLevel } from '../custom-levels/level-store.ts';
+import { workshopText } from '../custom-levels/load-own-level.ts';
+import { type LevelProblem, problemOf } from '../custom-levels/take-levels.ts';
+import type { Services } from '../services/services.ts';
 import { createStore, type Store } from '../store/external-store.ts';
 
 /** The languages that every level has. */

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTexts } from '#i18n';
-import { exportLevel } from '../own/export-level.ts';
+import { exportLevel } from '../custom-levels/export-level.ts';
 import { hrefOf } from '../routes/route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { Loading } from '../shell/loading.tsx';

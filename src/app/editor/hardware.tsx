@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hardwareEdits, type Workshop } from '#authoring';
-import { workshopIdOf } from '../own/own-levels.ts';
-import type { LevelProblem } from '../own/take-levels.ts';
+import { LevelProblems } from '../custom-levels/level-problems.tsx';
+import type { LevelProblem } from '../custom-levels/take-levels.ts';
 import { navigate } from '../routes/use-route.ts';
-import { LevelProblems } from '../screens/course/level-problems.tsx';
+import { workshopIdOf } from '../store/own-levels.ts';
 import { Pending } from './pending.tsx';
 import { Section } from './section.tsx';
 import { useDraft } from './use-draft.ts';

@@ -8,7 +8,7 @@ import {
   type Sitting,
   type Stock,
 } from '#exam';
-import { parseLearnt, withAnswer } from '../practice/learnt.ts';
+import { parseLearnt, withAnswer } from '../progress/learnt.ts';
 import type { Keeper } from '../store/keeper.ts';
 import { type Shared, share } from '../store/shared.ts';
 import type { ExamPlace } from './exam-place.ts';

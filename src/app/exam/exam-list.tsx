@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Exam } from '#exam';
 import { textsFor } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { usePromise } from '../shell/use-promise.ts';
 import { useExamFacts } from './exam-facts.ts';
 import { type ExamRecord, parseRecord } from './exam-record.ts';

@@ -1,9 +1,9 @@
 import type { Exam } from '#exam';
 import {
   type Act,
-  afterAct,
+  advanceExam,
+  attemptsLeft,
   type ExamResult,
-  limitOf,
   type Sitting,
   sittingSchema,
   type TimeUsed,
@@ -65,9 +65,16 @@ function parseRunning(value: unknown): RunningExam | null {
 export function afterTime(record: ExamRecord, exam: Exam, time: TimeUsed, act: Act | null): ExamRecord {
   const { running } = record;
   if (running === null || running.sitting.finishedAt !== null) return record;
-  // Another tab may be ahead.
-  const usedMs = Math.min(limitOf(exam), Math.max(running.usedMs, time.usedMs));
-  const done = usedMs === limitOf(exam) ? ({ act: 'finish' } as const) : act;
-  const sitting = done === null ? running.sitting : afterAct(running.sitting, done, usedMs);
-  return { ...record, running: { ...running, sitting, usedMs, seenAt: time.seenAt } };
+  return { ...record, running: { ...running, ...advanceExam(running, exam, time, act) } };
+}
+
+/** Starts an attempt, unless one is already in progress or the attempt limit has been reached. */
+export function startAttempt(
+  record: ExamRecord,
+  exam: Exam,
+  attempt: Pick<RunningExam, 'sitting' | 'bank'>,
+  now: number,
+): ExamRecord {
+  if (record.running !== null || attemptsLeft(exam, record.begun, now).left === 0) return record;
+  return { ...record, begun: [...record.begun, now], running: { ...attempt, usedMs: 0, seenAt: now } };
 }

@@ -5,7 +5,7 @@ import { RoomScreen } from '../play/room-screen.tsx';
 import { useWorld } from '../play/use-frame.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';

@@ -5,7 +5,7 @@ import { createPacer, createSession, type Session } from '#session';
 import { enterClassSession, leaveGame } from '../game/enter-game.ts';
 import type { Game } from '../game/game.ts';
 import { holdRun, runIsOurs } from '../game/hold-run.ts';
-import type { Services } from '../services.ts';
+import type { Services } from '../services/services.ts';
 import type { Keeper } from '../store/keeper.ts';
 import { isRecord } from '../store/parse.ts';
 import type { RunRecord } from '../store/runs.ts';

@@ -4,7 +4,7 @@ import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Exam, Stock } from '#exam';
 import { hrefOf } from '../routes/route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { useLevelTexts } from '../shell/level-title.ts';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';

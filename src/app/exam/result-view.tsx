@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type Evidence, isRightAnswer, numberOf, type ObjectiveResult, type Task } from '#exam';
 import { formatDuration, formatPercent, textsFor } from '#i18n';
 import { lazyView } from '#ui';
-import { Question } from '../practice/question.tsx';
+import { Question } from '../questions/question.tsx';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { downloadJson } from '../shell/download.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Act, type Exam, limitOf } from '#exam';
 import { navigate } from '../routes/use-route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import type { Shared } from '../store/shared.ts';
 import { closeExam } from './close-exam.ts';

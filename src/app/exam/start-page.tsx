@@ -9,6 +9,7 @@ import { useStore } from '../store/external-store.ts';
 import type { Shared } from '../store/shared.ts';
 import { useExamFacts, useMoment } from './exam-facts.ts';
 import type { ExamRecord, PastExam } from './exam-record.ts';
+import { startAttempt } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { MarkingRules } from './marking-rules.tsx';
 import { bankDigest } from './question-bank.ts';
@@ -26,15 +27,7 @@ export function StartPage({ exam, record }: { readonly exam: Exam; readonly reco
   const begin = () => {
     const now = Date.now();
     const sitting = beginSitting(exam, stock, drawSeed());
-    void record.change((before) =>
-      before.running !== null || attemptsLeft(exam, before.begun, now).left === 0
-        ? before
-        : {
-            ...before,
-            begun: [...before.begun, now],
-            running: { sitting, usedMs: 0, seenAt: now, bank: bankDigest(stock) },
-          },
-    );
+    void record.change((before) => startAttempt(before, exam, { sitting, bank: bankDigest(stock) }, now));
   };
   const { count, waitHours: hours } = exam.attempts;
   return (

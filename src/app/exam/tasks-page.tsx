@@ -1,7 +1,7 @@
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Act, isDone, type Sitting, type Task } from '#exam';
-import { Question } from '../practice/question.tsx';
+import { Question } from '../questions/question.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';

@@ -1,9 +1,9 @@
 import { openAnySave } from '#released';
 import { createSession, type SaveError, type Session } from '#session';
-import { loadAnyLevel } from '../own/load-any-level.ts';
+import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { currentRoute } from '../routes/use-route.ts';
-import type { Services } from '../services.ts';
+import type { Services } from '../services/services.ts';
 import { createStore } from '../store/external-store.ts';
 import { type RunRecord, readRun, seedOfRun, setAsideRun } from '../store/runs.ts';
 import { drawSeed } from './draw-seed.ts';

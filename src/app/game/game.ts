@@ -1,9 +1,9 @@
 import { createDirector, createPacer, type Pacer, type PacerHost, type Session } from '#session';
-import { workshopOf } from '../own/own-levels.ts';
+import { withRun } from '../progress/progress.ts';
 import type { Route } from '../routes/route.ts';
-import type { Services } from '../services.ts';
+import type { Services } from '../services/services.ts';
 import { createStore, type Followed } from '../store/external-store.ts';
-import { withRun } from '../store/progress.ts';
+import { workshopOf } from '../store/own-levels.ts';
 import { type RunRecord, writeRun } from '../store/runs.ts';
 import { type Deeds, watchDeeds } from './deeds.ts';
 import { keepRun, type RunKeeper } from './keep-run.ts';
@@ -121,7 +121,7 @@ function countWhenEnded(services: Services, session: Session, keeper: RunKeeper)
       // The end first: a run that is kept without it would end, and count, once more.
       await keeper.flush();
       void services.progress.change((now) => withRun(now, session.level.id, report));
-      import('../skills/remember-run.ts').then(
+      import('../progress/remember-run.ts').then(
         ({ rememberRun }) => rememberRun(services, session.level.id, report),
         // Without a network the level is due when it is played next.
         () => {},

@@ -3,12 +3,12 @@ import { describeSaveError } from '#content';
 import { i18n, loadTexts, t, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
-import { isOwnId } from '../own/own-levels.ts';
-import type { Services } from '../services.ts';
+import { mergeProgress } from '../progress/progress.ts';
+import { isProgressFile, parseProgressFile } from '../progress/progress-file.ts';
+import type { Services } from '../services/services.ts';
 import { levelTexts } from '../shell/level-title.ts';
+import { isOwnId } from '../store/own-levels.ts';
 import { isRecord } from '../store/parse.ts';
-import { mergeProgress } from '../store/progress.ts';
-import { isProgressFile, parseProgressFile } from '../store/progress-file.ts';
 import { keepAside, type RunRecord, readRun, writeRun } from '../store/runs.ts';
 import { putAside } from './enter-game.ts';
 
@@ -68,7 +68,7 @@ async function importProgress(value: unknown, services: Services): Promise<Impor
   await services.settings.change(() => file.settings);
   await services.progress.change((now) => mergeProgress(now, file.progress));
   if (file.levels.length > 0) {
-    const { addLevels } = await import('../own/take-levels.ts');
+    const { addLevels } = await import('../custom-levels/take-levels.ts');
     await addLevels(services, file.levels);
   }
   const levels = await allLevels();

@@ -1,7 +1,7 @@
 import type { Director, Session } from '#session';
-import { beforeReload } from '../new-build.ts';
 import { askToStay } from '../store/ask-to-stay.ts';
 import type { RunRecord } from '../store/runs.ts';
+import { beforeReload } from '../updates/new-build.ts';
 import type { Deeds } from './deeds.ts';
 
 /** Longest time that a kept run lags behind the real one. */

@@ -1,8 +1,8 @@
 import { type LevelStanding, type LmsPackage, packValue, type Standing, shortRun, standingOf } from '#lms';
 import { recordRun, type SaveFile } from '#session';
 import type { ExamRecord } from '../exam/exam-record.ts';
+import { parseProgress, progressIn } from '../progress/progress.ts';
 import type { Keeper } from '../store/keeper.ts';
-import { parseProgress, progressIn } from '../store/progress.ts';
 import type { RunRecord } from '../store/runs.ts';
 
 /** What goes to the learning platform of all that the game keeps. */

@@ -1,8 +1,8 @@
 import { readKept, type ShortRun, unpackValue } from '#lms';
 import type { ExamRecord } from '../exam/exam-record.ts';
+import { mergeProgress, parseProgress } from '../progress/progress.ts';
 import type { Keeper } from '../store/keeper.ts';
 import { isRecord } from '../store/parse.ts';
-import { mergeProgress, parseProgress } from '../store/progress.ts';
 import { setAsideRun } from '../store/runs.ts';
 
 export const SYNC_KEY = 'lms';

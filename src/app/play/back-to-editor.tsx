@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Session } from '#session';
-import { levelOfWorkshop, workshopOf } from '../own/own-levels.ts';
 import { hrefOf } from '../routes/route.ts';
+import { levelOfWorkshop, workshopOf } from '../store/own-levels.ts';
 
 /** The way from a room of the editor back to it. */
 export function BackToEditor({ session }: { readonly session: Session }) {

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
+import { BriefingPicture, BriefingStory } from '../briefing/briefing-parts.tsx';
 import type { Game } from '../game/game.ts';
-import { BriefingPicture, BriefingStory } from '../screens/briefing/briefing-parts.tsx';
+import { useTitleOf } from '../game/level-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
-import { useTitleOf } from './level-text.ts';
 import { useStandingClock } from './use-standing-clock.ts';
 
 /** The briefing over the room: everything behind it stays as it is, time too, and the seed is no matter while a run goes on. */

@@ -4,9 +4,9 @@ import { targetName } from '#content';
 import type { FaultKind, PortId, World } from '#domain';
 import { technicianCalls } from '#domain/selectors';
 import type { Session } from '#session';
+import { act } from '../rack-room/act.ts';
+import { portText } from '../rack-room/port-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
-import { act } from './act.ts';
-import { portText } from './wiring/port-text.ts';
 
 /** Opens the dialog in which a technician is called. Nothing to see before there is a cluster. */
 export function CallTechnician({ session, world }: { readonly session: Session; readonly world: World }) {

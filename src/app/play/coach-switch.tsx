@@ -2,11 +2,11 @@ import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import type { Game } from '../game/game.ts';
-import { workshopOf } from '../own/own-levels.ts';
-import { useSettings } from '../services.ts';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import type { View } from '../rack-room/view.ts';
+import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import type { RoomHandle } from './room/room-pane.tsx';
-import type { View } from './tab-bar.tsx';
+import { workshopOf } from '../store/own-levels.ts';
 
 const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
 

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
+import { notify } from '../rack-room/notices.ts';
 import { hrefOf } from '../routes/route.ts';
-import { notify } from './notices.ts';
 import { useWorld } from './use-frame.ts';
 
 /**

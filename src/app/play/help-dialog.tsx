@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
-import { useSettings } from '../services.ts';
+import { useSettings } from '../services/services.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { keyText } from '../shell/key-text.ts';
 import { shortcutActions } from '../store/shortcuts.ts';

@@ -3,8 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
 import type { ObjectiveView } from '#session';
 import type { Game } from '../game/game.ts';
+import { levelTextOf } from '../game/level-text.ts';
 import { Steps } from './goal/steps.tsx';
-import { levelTextOf } from './level-text.ts';
 import { useWorld } from './use-frame.ts';
 
 const stageNames = ['nudge', 'way', 'steps'] as const;

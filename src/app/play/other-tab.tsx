@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { runIsOurs, takeRun } from '../game/hold-run.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { readRun } from '../store/runs.ts';
 

@@ -6,10 +6,11 @@ import { usersWithoutMail } from '#domain/selectors';
 import { formatClock, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { Card, type Tone } from '#ui';
-import { useSettings } from '../services.ts';
+import { levelTextOf } from '../game/level-text.ts';
+import { isShift } from '../pager/calls.ts';
+import { createPager, inSight, type PagerMessage } from '../pager/pager-cards.ts';
+import { useSettings } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
-import { levelTextOf } from './level-text.ts';
-import { createPager, inSight, type PagerMessage } from './pager-cards.ts';
 
 /** Messages that are shown at once; older ones are behind a disclosure. */
 const SHOWN = 5;
@@ -77,10 +78,6 @@ export function PagerPanel(props: {
     </section>
   );
 }
-
-/** Only on call is there a manager who asks. */
-const isShift = ({ setup }: CompiledLevel): boolean =>
-  setup.objectives.some(({ predicate }) => predicate.kind === 'shiftOver');
 
 function useMessages(world: World, level: CompiledLevel): readonly PagerMessage[] {
   const { language } = useTranslation('room').i18n;

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
 import { enterGame, gameOfLevel, handedOver, putAside } from '../game/enter-game.ts';
 import { navigate } from '../routes/use-route.ts';
-import { SaveProblem } from '../screens/problem/save-problem.tsx';
-import { useServices } from '../services.ts';
+import { SaveProblem } from '../saves/save-problem.tsx';
+import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { useStore } from '../store/external-store.ts';

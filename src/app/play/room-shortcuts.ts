@@ -1,10 +1,10 @@
 import type { RefObject } from 'react';
 import type { Game } from '../game/game.ts';
-import { useSettings } from '../services.ts';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import type { View } from '../rack-room/view.ts';
+import { useSettings } from '../services/services.ts';
 import type { Settings } from '../store/settings.ts';
 import type { ShortcutAction } from '../store/shortcuts.ts';
-import type { RoomHandle } from './room/room-pane.tsx';
-import type { View } from './tab-bar.tsx';
 import { useShortcuts } from './use-shortcuts.ts';
 
 /** What the single keys of the room act on. */

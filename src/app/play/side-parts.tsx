@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { computerState, lineState, rows } from '#domain/selectors';
-import { lineWords, portText } from './wiring/port-text.ts';
+import { lineWords, portText } from '../rack-room/port-text.ts';
 
 /** The servers of the room with a button for the screen of each. */
 export function ServerScreens(props: {

@@ -1,7 +1,5 @@
 import { useTranslation } from 'react-i18next';
-
-/** What a narrow screen shows; on a wide one the pager is always there, and the others lie over the room. */
-export type View = 'room' | 'wiring' | 'kvm' | 'pager';
+import type { View } from '../rack-room/view.ts';
 
 const views = [
   { id: 'room', key: 'viewRoom', sign: '▤' },

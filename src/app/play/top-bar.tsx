@@ -5,12 +5,12 @@ import { currentAvailability, hasServed, knownRisks, lostUserMs, usersWithoutMai
 import { formatNumber, formatPercent } from '#i18n';
 import { SegmentedControl, type Tone, ToneSign } from '#ui';
 import type { Game } from '../game/game.ts';
+import { useTitleOf } from '../game/level-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { useStore } from '../store/external-store.ts';
 import { clockText, weekdayKey } from './clock-text.ts';
 import { Ended } from './ended.tsx';
 import { GameMenu } from './game-menu.tsx';
-import { useTitleOf } from './level-text.ts';
 import { UndoButton } from './undo.tsx';
 import { usePace, useWorld } from './use-frame.ts';
 

@@ -3,8 +3,8 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import { translate } from '#i18n';
 import type { Game } from '../game/game.ts';
+import { notify } from '../rack-room/notices.ts';
 import { clockText } from './clock-text.ts';
-import { notify } from './notices.ts';
 import { useWorld } from './use-frame.ts';
 
 /** Where Ctrl+Z belongs to a text, or to a question that waits for its answer. */

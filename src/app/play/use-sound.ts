@@ -3,7 +3,7 @@ import { createAudio } from '#audio';
 import { t } from '#i18n';
 import type { Session } from '#session';
 import type { Caption } from '#ui';
-import { useSettings } from '../services.ts';
+import { useSettings } from '../services/services.ts';
 
 const CAPTION_MS = 3500;
 

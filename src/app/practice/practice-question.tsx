@@ -1,7 +1,7 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Answer, isRightAnswer, type PracticeItem } from '#exam';
-import { Question } from './question.tsx';
+import { Question } from '../questions/question.tsx';
 
 interface PracticeQuestionProps {
   readonly item: PracticeItem;

@@ -6,15 +6,15 @@ import { textsFor } from '#i18n';
 import { ExamList } from '../exam/exam-list.tsx';
 import { ExamScreen } from '../exam/exam-screen.tsx';
 import { drawSeed } from '../game/draw-seed.ts';
+import { type Learnt, parseLearnt, type Standing, standingOf, withAnswer } from '../progress/learnt.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { useStore } from '../store/external-store.ts';
 import { type Shared, share } from '../store/shared.ts';
 import { type Asked, askedIn, isOfQuestions, routeOfAsked } from './asked.ts';
-import { type Learnt, parseLearnt, type Standing, standingOf, withAnswer } from './learnt.ts';
 import { PracticeQuestion } from './practice-question.tsx';
 import './practice.css';
 

@@ -1,6 +1,6 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
 
 /** How long a level takes, how hard it is and what it trains. */

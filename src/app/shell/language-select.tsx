@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { currentLanguage, type LanguageId, languages } from '#i18n';
-import { useSettings } from '../services.ts';
+import { useSettings } from '../services/services.ts';
 
 /** Chooses the language of everything. Languages are named in their own words. */
 export function LanguageSelect() {

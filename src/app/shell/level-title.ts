@@ -1,9 +1,9 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { textsFor } from '#i18n';
-import { levelOfWorkshop, type OwnLevels, writtenIdOf } from '../own/own-levels.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
+import { levelOfWorkshop, type OwnLevels, writtenIdOf } from '../store/own-levels.ts';
 
 /** A level's name and one-line summary. */
 export interface LevelTitle {

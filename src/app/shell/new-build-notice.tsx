@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { hasNewBuild, reloadPage } from '../new-build.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
+import { hasNewBuild, reloadPage } from '../updates/new-build.ts';
 import { ClosableNotice } from './closable-notice.tsx';
 
 /** Offers the new build that the server has, on whatever screen the player is. */

@@ -1,13 +1,13 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import type { ScoreReport } from '#domain';
+import { type NextLevel, nextLevel } from '../progress/next-level.ts';
+import { type Progress, progressIn, withRun } from '../progress/progress.ts';
 import { hrefOf } from '../routes/route.ts';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
-import { type Progress, progressIn, withRun } from '../store/progress.ts';
 import { CourseFactsLine } from './course-facts-line.tsx';
 import { useLevelTexts } from './level-title.ts';
-import { type NextLevel, nextLevel } from './next-level.ts';
 import './next-card.css';
 
 /** A run that has just ended. */

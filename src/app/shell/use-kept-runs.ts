@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { useServices } from '../services.ts';
+import { useServices } from '../services/services.ts';
 import { type RunRecord, readRuns } from '../store/runs.ts';
 
 /** The kept runs, the newest first; null until they are read. */

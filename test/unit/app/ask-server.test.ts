@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { askServer } from '../../../src/app/class/ask-server.ts';
+import { askServer } from '../../../src/app/api/ask-server.ts';
 
 it.each<[string, RequestListener, number]>([
   ['never responds', () => {}, 50],

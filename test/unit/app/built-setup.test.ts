@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { builtSetup } from '../../../src/app/screens/briefing/built-setup.ts';
-import { DRAWING, topologyPlan } from '../../../src/app/screens/briefing/topology-plan.ts';
+import { builtSetup } from '../../../src/app/briefing/built-setup.ts';
+import { DRAWING, topologyPlan } from '../../../src/app/briefing/topology-plan.ts';
 import { levelCalled } from '../../levels/support.ts';
 
 function levelOf(id: string) {

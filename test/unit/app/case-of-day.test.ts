@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { caseOfDay, dayOf } from '../../../src/app/day/case-of-day.ts';
+import { caseOfDay, dayOf } from '../../../src/app/daily-challenge/case-of-day.ts';
 
 const level = (id: string, chapter: 'cases' | 'life' = 'cases') => ({ id, chapter });
 const levels = [level('09-life', 'life'), level('26-a'), level('27-b'), level('28-c')];

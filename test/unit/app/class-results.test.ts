@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { parseYaml } from '#authoring';
 import type { DeskOverview } from '#classroom';
-import { lessonOf } from '../../../src/app/class/trainer/lesson-file.ts';
-import { plannedIn } from '../../../src/app/class/trainer/level-of-lesson.ts';
-import { byNeed } from '../../../src/app/class/trainer/needs.ts';
-import { readLesson } from '../../../src/app/class/trainer/read-lesson.ts';
-import { cellOf } from '../../../src/app/class/trainer/results.ts';
+import { byNeed } from '#classroom';
+import { lessonOf } from '../../../src/app/instructor/lesson-file.ts';
+import { plannedIn } from '../../../src/app/instructor/level-of-lesson.ts';
+import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
+import { cellOf } from '../../../src/app/instructor/results.ts';
 import { levelOne } from '../../levels/support.ts';
 
 it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { beginSitting, limitOf } from '#exam';
-import { afterTime, type ExamRecord, parseRecord } from '../../../src/app/exam/exam-record.ts';
+import { afterTime, type ExamRecord, parseRecord, startAttempt } from '../../../src/app/exam/exam-record.ts';
 import { readStock } from '../../../src/cli/items/read-stock.ts';
 
 const stock = readStock();
@@ -40,5 +40,29 @@ describe('what is kept of an exam', () => {
     expect(late.running?.sitting.finishedAt).toBe(limitOf(exam));
     expect(late.running?.sitting.tasks[0]).toMatchObject({ answer: ['x'] });
     expect(afterTime(late, exam, { usedMs: 22 * MINUTE, seenAt: 3 }, null)).toBe(late);
+  });
+});
+
+describe('starting an attempt', () => {
+  const empty = parseRecord(null);
+  const attempt = { sitting: beginSitting(exam, stock, 2), bank: 'digest' };
+
+  it('records the start time and resets the timer', () => {
+    expect(startAttempt(empty, exam, attempt, 7)).toEqual({
+      ...empty,
+      begun: [7],
+      running: { ...attempt, usedMs: 0, seenAt: 7 },
+    });
+  });
+
+  it('does not replace an attempt in progress', () => {
+    expect(startAttempt(begun, exam, attempt, 7)).toBe(begun);
+  });
+
+  it('enforces the attempt limit until the waiting period ends', () => {
+    const limited = { ...exam, attempts: { count: 1, waitHours: 1 } };
+    const used = { ...empty, begun: [0] };
+    expect(startAttempt(used, limited, attempt, 60 * MINUTE - 1)).toBe(used);
+    expect(startAttempt(used, limited, attempt, 60 * MINUTE).running).not.toBeNull();
   });
 });

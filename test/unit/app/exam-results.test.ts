@@ -1,8 +1,8 @@
 import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
 import type { CandidateRow, HeldNow, HeldOverview } from '#exam';
-import { byState, stateOf } from '../../../src/app/class/trainer/exam/candidate-state.ts';
-import { examResultsOf } from '../../../src/app/class/trainer/exam/exam-results.ts';
+import { byState, stateOf } from '#exam';
+import { examResultsOf } from '../../../src/app/instructor/exam/exam-results.ts';
 
 const CLOCK = 1_000_000;
 const now: HeldNow = {

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createSession } from '#session';
-import { type HeldExam, openHeld } from '../../../src/app/exam/held/held-exam.ts';
-import { roomKey } from '../../../src/app/exam/held/held-record.ts';
-import type { Services } from '../../../src/app/services.ts';
+import { type HeldExam, openHeld } from '../../../src/app/hosted-exam/held-exam.ts';
+import { roomKey } from '../../../src/app/hosted-exam/held-record.ts';
+import type { Services } from '../../../src/app/services/services.ts';
 import { memoryKeeper } from '../../../src/app/store/keeper.ts';
 import { levelCalled } from '../../levels/support.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';

@@ -7,7 +7,7 @@ import { pages, type RoomId } from '../../../src/app/handbook/pages.ts';
 import { pagesOfRun } from '../../../src/app/handbook/pages-of-run.ts';
 import { doAct, openPageRoom, pageRooms } from '../../../src/app/handbook/rooms/page-rooms.ts';
 import { search } from '../../../src/app/handbook/search.ts';
-import { trialSession } from '../../../src/app/try/trial-session.ts';
+import { trialSession } from '../../../src/app/questions/trial-session.ts';
 import de from '../../../src/i18n/locales/de/handbook.json' with { type: 'json' };
 import en from '../../../src/i18n/locales/en/handbook.json' with { type: 'json' };
 import { englishTerms, germanTerms } from './handbook-terms.ts';

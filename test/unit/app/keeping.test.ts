@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { ScoreReport } from '#domain';
-import { memoryKeeper } from '../../../src/app/store/keeper.ts';
 import {
   mergeProgress,
   noProgress,
   parseProgress,
   progressIn,
   withRun,
-} from '../../../src/app/store/progress.ts';
-import { isProgressFile, makeProgressFile, parseProgressFile } from '../../../src/app/store/progress-file.ts';
+} from '../../../src/app/progress/progress.ts';
+import {
+  isProgressFile,
+  makeProgressFile,
+  parseProgressFile,
+} from '../../../src/app/progress/progress-file.ts';
+import { memoryKeeper } from '../../../src/app/store/keeper.ts';
 import {
   type RunRecord,
   readRun,

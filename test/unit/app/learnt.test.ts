@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PracticeItem } from '#exam';
-import { parseLearnt, standingOf, withAnswer } from '../../../src/app/practice/learnt.ts';
+import { parseLearnt, standingOf, withAnswer } from '../../../src/app/progress/learnt.ts';
 
 const item = (id: string): PracticeItem => ({ id, kind: 'single', objective: 'o', options: [], text: {} });
 const items = [item('a'), item('b'), item('c')];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
-import { levelTextOf } from '../../../src/app/play/level-text.ts';
+import { levelTextOf } from '../../../src/app/game/level-text.ts';
 import { loadLevel } from '../../../src/cli/load-level.ts';
 
 describe('what a level says of a run', () => {

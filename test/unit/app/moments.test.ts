@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
+import { inSight, type PagerMessage } from '../../../src/app/pager/pager-cards.ts';
 import { type Moment, momentIn } from '../../../src/app/play/moments/moments.ts';
-import { inSight, type PagerMessage } from '../../../src/app/play/pager-cards.ts';
 import { loadLevel } from '../../../src/cli/load-level.ts';
 
 /** The moments of a run: those of the solution, and whatever else is done meanwhile. */

@@ -1,8 +1,8 @@
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
 import type { Medal } from '#domain';
-import { nextLevel } from '../../../src/app/shell/next-level.ts';
-import type { Progress } from '../../../src/app/store/progress.ts';
+import { nextLevel } from '../../../src/app/progress/next-level.ts';
+import type { Progress } from '../../../src/app/progress/progress.ts';
 
 function progress(medals: Readonly<Record<string, Medal>>): Progress {
   const won = (medal: Medal) => ({ medal, bestLostUserMs: 0, runs: 1, wins: 1 });

@@ -5,7 +5,7 @@ import type { Translate } from '#i18n';
 import { english } from '#i18n/english';
 import { minutes } from '#kernel';
 import { createSession, runScript } from '#session';
-import { createPager, pagerMessages, type Voices } from '../../../src/app/play/pager-cards.ts';
+import { createPager, pagerMessages, type Voices } from '../../../src/app/pager/pager-cards.ts';
 import { levelCalled } from '../../levels/support.ts';
 import { builtRun } from '../../support/building.ts';
 import type { Run } from '../../support/run.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { planParts } from '../../../src/app/play/plan/copy-parts.ts';
+import { planParts } from '../../../src/app/play/address-plan/copy-parts.ts';
 import { levelOne } from '../../levels/support.ts';
 
 const copied = (value: string) =>

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
-import { stepsOf } from '../../../src/app/class/trainer/lesson-file.ts';
-import { plannedIn } from '../../../src/app/class/trainer/level-of-lesson.ts';
-import { readLesson } from '../../../src/app/class/trainer/read-lesson.ts';
+import { stepsOf } from '../../../src/app/instructor/lesson-file.ts';
+import { plannedIn } from '../../../src/app/instructor/level-of-lesson.ts';
+import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
 import { levelCalled } from '../../levels/support.ts';
 
 const RUNNING = '06-somebody-elses-cluster';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { mergeProgress, parseProgress, progressIn } from '../../../src/app/progress/progress.ts';
 import { memoryKeeper } from '../../../src/app/store/keeper.ts';
-import { mergeProgress, parseProgress, progressIn } from '../../../src/app/store/progress.ts';
 import { parseSettings } from '../../../src/app/store/settings.ts';
 import { share } from '../../../src/app/store/shared.ts';
 

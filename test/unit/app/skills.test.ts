@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseLearnt, withAnswer } from '../../../src/app/practice/learnt.ts';
-import { cardOf, dueLevels, standings, todaysLevel } from '../../../src/app/skills/skills.ts';
-import { noProgress, type Progress } from '../../../src/app/store/progress.ts';
+import { parseLearnt, withAnswer } from '../../../src/app/progress/learnt.ts';
+import { noProgress, type Progress } from '../../../src/app/progress/progress.ts';
+import { cardOf, dueLevels, standings, todaysLevel } from '../../../src/app/progress/skills.ts';
 
 const level = (id: string, ...skills: ('cabling' | 'quorum')[]) => ({
   id,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { layoutRoom, viewModelOf } from '#rack/model';
 import { foresee, type GivenRoom, openRoom, type Step, stepsIn } from '#scenarios';
 import { stageOf } from '#session';
-import { trialSession } from '../../../src/app/try/trial-session.ts';
+import { trialSession } from '../../../src/app/questions/trial-session.ts';
 import { builtInItems, readItems, readObjectives } from '../../../src/cli/items/read-items.ts';
 import { readRooms } from '../../../src/cli/items/read-rooms.ts';
 

@@ -5,8 +5,8 @@ import type { ScormVersion } from '#lms';
 import { createSession, openSave, runScript, type Session } from '#session';
 import { openLink } from '../../../src/app/lms/lms-link.ts';
 import { lmsNews } from '../../../src/app/lms/lms-news.ts';
+import { parseProgress, withRun } from '../../../src/app/progress/progress.ts';
 import type { Keeper } from '../../../src/app/store/keeper.ts';
-import { parseProgress, withRun } from '../../../src/app/store/progress.ts';
 import { levelCalled } from '../../levels/support.ts';
 import { Platform } from '../../support/lms/platform.ts';
 

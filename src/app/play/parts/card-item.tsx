@@ -5,7 +5,7 @@ import type { Command, Device, ShelfCard, World } from '#domain';
 import { rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
-import { act } from '../act.ts';
+import { act } from '../../rack-room/act.ts';
 import { PartHead } from './part-head.tsx';
 
 interface ItemProps {

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type IscsiPortal, portalsOf } from '#domain/selectors';
-import { portText } from '../wiring/port-text.ts';
+import { portText } from '../../rack-room/port-text.ts';
 import type { SectionProps } from './section-props.ts';
 
 /** The addresses of the iSCSI ports of an array, at which initiators ask for its disks (T-18). */

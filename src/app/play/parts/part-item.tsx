@@ -6,7 +6,7 @@ import { deviceNamed, freePlaces } from '#domain/selectors';
 import { translate } from '#i18n';
 import { devicePicture } from '#rack/model';
 import type { Session } from '#session';
-import { act } from '../act.ts';
+import { act } from '../../rack-room/act.ts';
 import { PartHead } from './part-head.tsx';
 import { partFacts } from './part-words.ts';
 

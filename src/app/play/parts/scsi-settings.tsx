@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ScsiSetting, scsiSetting } from '#domain/selectors';
-import { portText } from '../wiring/port-text.ts';
+import { portText } from '../../rack-room/port-text.ts';
 import type { SectionProps } from './section-props.ts';
 
 const ids = Array.from({ length: 16 }, (_, id) => id);

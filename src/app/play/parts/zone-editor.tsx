@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Device, PortId, World, Zone } from '#domain';
 import { portsOf } from '#domain/selectors';
-import { otherEnd } from '../act.ts';
-import { portText } from '../wiring/port-text.ts';
+import { otherEnd } from '../../rack-room/act.ts';
+import { portText } from '../../rack-room/port-text.ts';
 import type { SectionProps } from './section-props.ts';
 
 const ownName = (port: PortId): string => port.slice(port.indexOf('/') + 1);

@@ -4,9 +4,9 @@ import type { PortId, World } from '#domain';
 import { cablesInto, plugTargets } from '#domain/selectors';
 import type { ShelfCable } from '#rack/model';
 import type { Session } from '#session';
+import { plugIn } from '../../rack-room/act.ts';
+import { portText } from '../../rack-room/port-text.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { plugIn } from '../act.ts';
-import { portText } from './port-text.ts';
 
 /** Asks where a cable from this port shall go: a list box of the ports that it fits into. */
 export function ConnectDialog(props: {

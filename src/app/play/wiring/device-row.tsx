@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Device, DeviceId, World } from '#domain';
 import { computerOn, deviceStatus } from '#domain/selectors';
 import type { Session } from '#session';
-import { act, pressPower, replaceDisk } from '../act.ts';
+import { act, pressPower, replaceDisk } from '../../rack-room/act.ts';
 import { hasSettings } from '../parts/device-dialog.tsx';
 import { HoldButton } from './hold-button.tsx';
 

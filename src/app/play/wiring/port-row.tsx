@@ -2,8 +2,8 @@ import { useTranslation } from 'react-i18next';
 import type { Port, PortId, World } from '#domain';
 import { lineState } from '#domain/selectors';
 import type { Session } from '#session';
-import { otherEnd, unplug } from '../act.ts';
-import { connectionName, lineWords, portText } from './port-text.ts';
+import { otherEnd, unplug } from '../../rack-room/act.ts';
+import { connectionName, lineWords, portText } from '../../rack-room/port-text.ts';
 
 /** A port in the wiring list: where its cable goes, whether it has a link, and what can be done. */
 export function PortRow(props: {

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { navigate } from '../../routes/use-route.ts';
-import { useServices } from '../../services.ts';
+import { useServices } from '../../services/services.ts';
 import { announce } from '../../shell/announcements.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { downloadJson } from '../../shell/download.ts';

@@ -1,6 +1,6 @@
 import { chapters } from 'virtual:levels';
 import type { ChapterId } from '#levels';
-import { writtenIdOf } from '../../own/own-levels.ts';
+import { writtenIdOf } from '../../store/own-levels.ts';
 
 /** The number by which a level is known: the digits with which its id begins. */
 export function levelNumber(levelId: string): number {

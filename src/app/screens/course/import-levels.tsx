@@ -1,11 +1,11 @@
 import { type DragEvent, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ChosenFile, chosenIn, droppedIn } from '../../own/chosen-files.ts';
-import type { LevelImport } from '../../own/take-levels.ts';
-import { useServices } from '../../services.ts';
+import { type ChosenFile, chosenIn, droppedIn } from '../../custom-levels/chosen-files.ts';
+import { LevelProblems } from '../../custom-levels/level-problems.tsx';
+import type { LevelImport } from '../../custom-levels/take-levels.ts';
+import { useServices } from '../../services/services.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { useLevelTexts } from '../../shell/level-title.ts';
-import { LevelProblems } from './level-problems.tsx';
 
 /** What the last choice has led to. */
 type State =
@@ -20,7 +20,7 @@ function useLevelImport() {
   const [state, setState] = useState<State>({ kind: 'idle' });
   const isKnown = (levelId: string) => services.ownLevels.get()[levelId] !== undefined;
   const keep = async (found: LevelImport) => {
-    const { keepLevels } = await import('../../own/take-levels.ts');
+    const { keepLevels } = await import('../../custom-levels/take-levels.ts');
     await keepLevels(services, found.levels);
     setState({ kind: 'done', found });
   };
@@ -31,7 +31,7 @@ function useLevelImport() {
       setState({ kind: 'idle' });
       return;
     }
-    const { readLevels } = await import('../../own/take-levels.ts');
+    const { readLevels } = await import('../../custom-levels/take-levels.ts');
     const found = await readLevels(chosen);
     const known = found.levels.map(({ levelId }) => levelId).filter(isKnown);
     if (known.length > 0) setState({ kind: 'asking', found, known });

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
+import type { LevelProgress } from '../../progress/progress.ts';
 import { hrefOf } from '../../routes/route.ts';
-import { useServices } from '../../services.ts';
+import { useServices } from '../../services/services.ts';
 import { CourseFactsLine } from '../../shell/course-facts-line.tsx';
 import { useLevelTexts } from '../../shell/level-title.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { useStore } from '../../store/external-store.ts';
-import type { LevelProgress } from '../../store/progress.ts';
 import { type RunRecord, seedOfRun } from '../../store/runs.ts';
 import { levelNumber } from './chapters.ts';
 

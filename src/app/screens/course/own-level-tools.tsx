@@ -1,10 +1,10 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { exportLevel } from '../../own/export-level.ts';
-import { LazyProofPanel } from '../../own/lazy-proof-panel.tsx';
-import { removeOwnLevel } from '../../own/level-store.ts';
+import { exportLevel } from '../../custom-levels/export-level.ts';
+import { LazyProofPanel } from '../../custom-levels/lazy-proof-panel.tsx';
+import { removeOwnLevel } from '../../custom-levels/level-store.ts';
 import { hrefOf } from '../../routes/route.ts';
-import { useServices } from '../../services.ts';
+import { useServices } from '../../services/services.ts';
 import { announce } from '../../shell/announcements.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { useLevelTitle } from '../../shell/level-title.ts';

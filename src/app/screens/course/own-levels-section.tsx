@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { useServices } from '../../services.ts';
+import { progressIn } from '../../progress/progress.ts';
+import { useServices } from '../../services/services.ts';
 import { useStore } from '../../store/external-store.ts';
-import { progressIn } from '../../store/progress.ts';
 import type { AsideRun, RunRecord } from '../../store/runs.ts';
 import { AsideRuns } from './aside-runs.tsx';
 import { ImportLevels } from './import-levels.tsx';

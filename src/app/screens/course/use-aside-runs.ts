@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
-import { useServices } from '../../services.ts';
+import { useServices } from '../../services/services.ts';
 import { type AsideRun, readAsideRuns } from '../../store/runs.ts';
 
 /** The runs that were put aside, and the way to read them anew. */

@@ -2,7 +2,7 @@ import { levelIndex } from 'virtual:levels';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { navigate } from '../../routes/use-route.ts';
-import { useServices } from '../../services.ts';
+import { useServices } from '../../services/services.ts';
 import { useLevelTexts } from '../../shell/level-title.ts';
 import { useStore } from '../../store/external-store.ts';
 
@@ -15,7 +15,7 @@ export function WriteLevel() {
   const id = useId();
   const [from, setFrom] = useState('');
   const write = async () => {
-    const { createLevel } = await import('../../own/create-level.ts');
+    const { createLevel } = await import('../../custom-levels/create-level.ts');
     navigate({ screen: 'editor', levelId: await createLevel(services, from === '' ? null : from) });
   };
   return (

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useSettings } from '../../services.ts';
+import { useSettings } from '../../services/services.ts';
 import { keyText } from '../../shell/key-text.ts';
 import {
   defaultShortcuts,

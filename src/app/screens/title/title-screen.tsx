@@ -1,11 +1,11 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../../routes/route.ts';
-import { useServices } from '../../services.ts';
-import { ImportButton } from '../../shell/import-button.tsx';
+import { ImportButton } from '../../saves/import-button.tsx';
+import { NotKept } from '../../saves/not-kept.tsx';
+import { useServices } from '../../services/services.ts';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { useLevelTexts } from '../../shell/level-title.ts';
-import { NotKept } from '../../shell/not-kept.tsx';
 import { useKeptRuns } from '../../shell/use-kept-runs.ts';
 import { forgetsAfterAWeek } from '../../store/ask-to-stay.ts';
 import { useStore } from '../../store/external-store.ts';

@@ -1,0 +1,12 @@
+import { loadLevel } from 'virtual:levels';
+import type { CompiledLevel } from '#levels';
+import type { Keeper } from '../store/keeper.ts';
+import { isOwnId, workshopOf } from '../store/own-levels.ts';
+
+/** Fetches a built-in level, or makes an own one of its files; what that takes is fetched for it alone. */
+export async function loadAnyLevel(keeper: Keeper, levelId: string): Promise<CompiledLevel> {
+  if (!isOwnId(levelId)) return loadLevel(levelId);
+  const { loadOwnLevel, loadWorkshop } = await import('./load-own-level.ts');
+  const workshop = workshopOf(levelId);
+  return workshop === null ? loadOwnLevel(keeper, levelId) : loadWorkshop(keeper, levelId, workshop);
+}

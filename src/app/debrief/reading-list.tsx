@@ -1,0 +1,34 @@
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { HandbookDialog } from '../handbook/handbook-dialog.tsx';
+import { PageLinks, TurnContext } from '../handbook/page-link.tsx';
+import type { PageId } from '../handbook/pages.ts';
+import { pagesOfRun } from '../handbook/pages-of-run.ts';
+import type { SparedSearch } from './use-replays.ts';
+import '../handbook/handbook.css';
+
+/** The card of a debrief that leads to the pages about this run. */
+export function ReadingList({ world, search }: { readonly world: World; readonly search: SparedSearch }) {
+  const { t } = useTranslation('handbook');
+  const [page, setPage] = useState<PageId | null>(null);
+  const ids = useMemo(() => {
+    const found = 'list' in search ? search.list : [];
+    const costly = found.flatMap((one) => (one.weakness === 'all' ? one.parts : [one]));
+    return pagesOfRun(
+      world,
+      costly.map(({ weakness }) => weakness),
+    );
+  }, [world, search]);
+  return (
+    <>
+      <section className="app-card debrief-card" aria-labelledby="read-up">
+        <h2 id="read-up">{t('readUp')}</h2>
+        <TurnContext value={setPage}>
+          <PageLinks ids={ids} />
+        </TurnContext>
+      </section>
+      {page !== null && <HandbookDialog at={page} onClose={() => setPage(null)} />}
+    </>
+  );
+}

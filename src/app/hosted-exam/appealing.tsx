@@ -1,0 +1,79 @@
+import { type FormEvent, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ResultNews } from '#exam';
+import type { Refused } from '../api/ask-server.ts';
+import { errorText } from '../api/error-text.ts';
+import type { HeldExam } from './held-exam.ts';
+
+/** What became of a task after it was marked, and the way to say something against its marking. */
+export function Appealing(props: {
+  readonly held: HeldExam;
+  readonly task: string;
+  readonly news: ResultNews;
+  /** The task does not count for this candidate. */
+  readonly isExcluded: boolean;
+  readonly onSaid: () => void;
+}) {
+  const { t } = useTranslation('exam');
+  const { held, task, news, onSaid } = props;
+  const [isWriting, setWriting] = useState(false);
+  const withdrawn = news.withdrawn.find((one) => one.task === task);
+  const appeal = news.appeals.find((one) => one.task === task);
+  return (
+    <div className="exam-appeal">
+      {withdrawn !== undefined && (
+        <p className="app-notice">{t('appeal.withdrawn', { why: withdrawn.why })}</p>
+      )}
+      {withdrawn === undefined && props.isExcluded && <p className="app-notice">{t('appeal.excluded')}</p>}
+      {appeal !== undefined && (
+        <p>
+          {t('appeal.yours', { said: appeal.said })}
+          <br />
+          {appeal.answer === null ? t('appeal.waits') : t('appeal.answer', { answer: appeal.answer })}
+        </p>
+      )}
+      {withdrawn === undefined && appeal === undefined && !isWriting && (
+        <button type="button" className="app-button" data-size="small" onClick={() => setWriting(true)}>
+          {t('appeal.open')}
+        </button>
+      )}
+      {appeal === undefined && isWriting && <AppealForm held={held} task={task} onSaid={onSaid} />}
+    </div>
+  );
+}
+
+function AppealForm(props: { readonly held: HeldExam; readonly task: string; readonly onSaid: () => void }) {
+  const { t } = useTranslation('exam');
+  const { t: classText } = useTranslation('class');
+  const [problem, setProblem] = useState<Refused | null>(null);
+  const id = useId();
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const said = String(new FormData(event.currentTarget).get('said') ?? '');
+    const answer = await props.held.appeal(props.task, said);
+    if (answer.ok) props.onSaid();
+    else setProblem(answer.error);
+  };
+  return (
+    <form className="class-form" onSubmit={(event) => void submit(event)}>
+      <label htmlFor={id}>{t('appeal.why')}</label>
+      <input
+        id={id}
+        name="said"
+        required
+        maxLength={500}
+        autoComplete="off"
+        // biome-ignore lint/a11y/noAutofocus: whoever asked for the field wants to type
+        autoFocus
+      />
+      {problem !== null && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {errorText(problem, classText)}
+        </p>
+      )}
+      <button type="submit" className="app-button" data-size="small">
+        {t('appeal.send')}
+      </button>
+    </form>
+  );
+}

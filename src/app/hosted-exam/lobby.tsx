@@ -1,0 +1,98 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { textsFor } from '#i18n';
+import type { Refused } from '../api/ask-server.ts';
+import { errorText } from '../api/error-text.ts';
+import { useExamSize, useMoment } from '../exam/exam-facts.ts';
+import { MarkingRules } from '../exam/marking-rules.tsx';
+import { hrefOf } from '../routes/route.ts';
+import { NoticePage } from '../shell/notice-page.tsx';
+import { useStore } from '../store/external-store.ts';
+import { useHeadingFocus } from './heading-focus.ts';
+import type { HeldExam } from './held-exam.ts';
+
+/** What applies in an exam that is held, and the way into it when it is time. */
+export function Lobby({ held }: { readonly held: HeldExam }) {
+  const { t, i18n } = useTranslation('exam');
+  const { t: classText } = useTranslation('class');
+  const { facts, now } = useStore(held.record);
+  const clock = useStore(held.clock);
+  const when = useMoment();
+  const [problem, setProblem] = useState<Refused | null>(null);
+  useHeadingFocus();
+  const { exam, from, until } = facts;
+  const text = textsFor(exam.text, i18n.language);
+  const size = useExamSize(exam);
+  const begin = async () => {
+    const begun = await held.begin();
+    setProblem(begun.ok ? null : begun.error);
+  };
+  const state = clock < from ? 'early' : clock < until ? 'open' : 'closed';
+  return (
+    <div className="app-screen">
+      <main className="app-page" id="main" tabIndex={-1}>
+        <p className="app-eyebrow">
+          {facts.title} · {t('held.you', { name: facts.name })}
+        </p>
+        <h1>{text?.title}</h1>
+        <p className="app-text">{text?.lead}</p>
+        <section className="app-card exam-rules" aria-labelledby="exam-rules">
+          <h2 id="exam-rules">{t('start.rules')}</h2>
+          <p>{size}</p>
+          <ul>
+            <li>{t('held.time', { minutes: exam.minutes, until: when(until) })}</li>
+            {now.extraMinutes > 0 && <li>{t('held.extra', { count: now.extraMinutes })}</li>}
+            <li>{t('held.name', { name: facts.name })}</li>
+            <li>{t('held.goesOn')}</li>
+            <li>{t('held.offline')}</li>
+            <MarkingRules exam={exam} />
+          </ul>
+          {problem !== null && (
+            <p className="app-notice" data-kind="error" role="alert">
+              {errorText(problem, classText)}
+            </p>
+          )}
+          <div className="app-row">
+            <button
+              type="button"
+              className="app-button"
+              data-kind="primary"
+              disabled={state !== 'open'}
+              onClick={() => void begin()}
+            >
+              {t('start.begin')}
+            </button>
+            <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'class', pin: null })}>
+              {classText('join.other')}
+            </a>
+            <p role="status">
+              {state === 'early' && t('held.early', { when: when(from) })}
+              {state === 'closed' && t('held.closed', { when: when(until) })}
+            </p>
+          </div>
+        </section>
+        <p className="exam-quiet">{t('result.honest')}</p>
+      </main>
+    </div>
+  );
+}
+
+/** The exam has ended here, and the server does not know it yet. */
+export function HandingIn({ held }: { readonly held: HeldExam }) {
+  const { t } = useTranslation('exam');
+  const isUp = useStore(held.isUp);
+  useHeadingFocus();
+  return (
+    <NoticePage
+      tone={isUp ? 'neutral' : 'warning'}
+      title={t('held.handingIn')}
+      actions={
+        <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
+          {t('held.course')}
+        </a>
+      }
+    >
+      <p role="status">{t(isUp ? 'held.sending' : 'held.noLine')}</p>
+    </NoticePage>
+  );
+}

@@ -1,0 +1,46 @@
+import { useTranslation } from 'react-i18next';
+import type { ExamScore } from '#exam';
+import type { Refused } from '../api/ask-server.ts';
+import { useMoment } from '../exam/exam-facts.ts';
+import { NoticePage } from '../shell/notice-page.tsx';
+import { useStore } from '../store/external-store.ts';
+import type { HeldExam } from './held-exam.ts';
+
+/** Why a candidate who has finished cannot see the full result yet. */
+export type Pending =
+  | { readonly kind: 'grading' | 'labUnverified' }
+  | { readonly kind: 'reviewHeld'; readonly score: ExamScore };
+
+/** Interprets a rejected request for the result. Returns null if the cause is temporary. */
+export async function pendingState(held: HeldExam, { code }: Refused): Promise<Pending | null> {
+  if (code !== 'reviewHeld') return code === 'labUnverified' ? { kind: code } : null;
+  const score = await held.score();
+  return score.ok ? { kind: code, score: score.value } : pendingState(held, score.error);
+}
+
+export function PendingResult({ held, pending }: { readonly held: HeldExam; readonly pending: Pending }) {
+  const { t } = useTranslation('exam');
+  const isOnline = useStore(held.isUp);
+  const formatTime = useMoment();
+  const closesAt = formatTime(held.record.get().facts.until);
+  return (
+    <NoticePage
+      tone={isOnline ? 'neutral' : 'warning'}
+      title={t(pending.kind === 'grading' ? 'held.marking' : 'held.submitted')}
+      actions={null}
+    >
+      {pending.kind === 'reviewHeld' && (
+        <p>
+          <strong>
+            {t(pending.score.isPassed ? 'held.scorePassed' : 'held.scoreFailed', {
+              points: pending.score.points,
+            })}
+          </strong>
+        </p>
+      )}
+      <p role="status">
+        {isOnline ? t(`held.pending.${pending.kind}`, { closesAt }) : t('held.resultLater')}
+      </p>
+    </NoticePage>
+  );
+}

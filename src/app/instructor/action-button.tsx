@@ -1,0 +1,38 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Refused } from '../api/ask-server.ts';
+import { errorText } from '../api/error-text.ts';
+import { useTrainerLink } from './trainer-link.ts';
+
+/** A button that posts to the server and reports a failure next to itself. The page's polling shows the effect. */
+export function ActionButton(props: {
+  readonly label: string;
+  /** Completes the accessible name when a table has one such button per row. */
+  readonly subject?: string;
+  readonly path: string;
+  readonly body?: object;
+  readonly kind?: 'primary';
+}) {
+  const { t } = useTranslation('class');
+  const ask = useTrainerLink();
+  const [problem, setProblem] = useState<Refused | null>(null);
+  const post = async () => {
+    const answer = await ask('POST', props.path, props.body ?? {});
+    setProblem(answer.ok ? null : answer.error);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="app-button"
+        data-size="small"
+        data-kind={props.kind}
+        onClick={() => void post()}
+      >
+        {props.label}
+        {props.subject !== undefined && <span className="u-hidden"> {props.subject}</span>}
+      </button>
+      {problem !== null && <span role="alert">{errorText(problem, t)}</span>}
+    </>
+  );
+}

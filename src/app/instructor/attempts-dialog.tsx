@@ -1,0 +1,59 @@
+import { useTranslation } from 'react-i18next';
+import type { DeskOverview } from '#classroom';
+import { attemptStatus } from '#classroom';
+import { formatClock, formatNumber } from '#i18n';
+import { hrefOf } from '../routes/route.ts';
+import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+
+/** Every attempt by one trainee, each with a link to its debrief. */
+export function AttemptsDialog(props: {
+  readonly classId: string;
+  readonly desk: DeskOverview;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const { classId, desk, onClose } = props;
+  return (
+    <ModalDialog title={t('attempts.title', { name: desk.name })} onClose={onClose}>
+      <ul className="class-list">
+        {desk.attempts.map((result) => {
+          const { attempt, row, score, faults, hints } = result;
+          return (
+            <li key={attempt} className="app-card">
+              <div>
+                <strong>
+                  {t('attempts.number', { attempt })}: {t(`attempts.status.${attemptStatus(result, desk)}`)}
+                  {score !== null && score.medal !== 'none' && `, ${t(`appeal.medal.${score.medal}`)}`}
+                </strong>
+                {score !== null && row !== null && (
+                  <p className="class-quiet">
+                    {t('attempts.details', {
+                      lost: formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE)),
+                      time: formatClock(row.now),
+                      faults,
+                      hints,
+                    })}
+                  </p>
+                )}
+              </div>
+              <a
+                className="app-button"
+                data-size="small"
+                href={hrefOf({ screen: 'trainer', classId, view: { seat: desk.id, isPast: true, attempt } })}
+              >
+                {t('attempts.debrief')}
+                <span className="u-hidden"> {t('attempts.number', { attempt })}</span>
+              </a>
+            </li>
+          );
+        })}
+      </ul>
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" onClick={onClose}>
+          {t('attempts.close')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,229 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { withdrawnIn } from '#classroom';
+import { formatClock, formatNumber } from '#i18n';
+import { hrefOf } from '../routes/route.ts';
+import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { orderText, whenText } from './order-words.ts';
+import { readSeatRun, type SeatRun } from './seat-runs.ts';
+import { useTrainerLink } from './trainer-link.ts';
+import { TwoRuns } from './two-runs.tsx';
+import type { ClassNow } from './use-class.ts';
+import { useOrders } from './use-orders.ts';
+
+/** All desks of a class on one timeline. Nobody is ranked or named unless the trainer wants it. */
+export function ClassDebrief({ now }: { readonly now: ClassNow }) {
+  const { t } = useTranslation('class');
+  const [isRanked, setRanked] = useState(false);
+  const [isNamed, setNamed] = useState(true);
+  const [beside, setBeside] = useState<readonly string[]>([]);
+  // A look back is taken at one moment: what desks do meanwhile is for the next one.
+  const [desks] = useState(() => now.desks.filter(({ row, doubt }) => row !== null && doubt === null));
+  const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
+  const runs = useSeatRuns(desks.map(({ id }) => id));
+  const endMs = Math.max(1, ...runs.map(({ endMs: end }) => end));
+  const shown = isRanked ? runs.toSorted((a, b) => a.lostUserMs - b.lostUserMs) : runs;
+  const nameOf = (run: SeatRun) =>
+    isNamed ? run.name : t('debrief.desk', { number: runs.indexOf(run) + 1 });
+  return (
+    <div className="app-screen">
+      <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <h1>{t('debrief.title', { title: now.class.settings.title })}</h1>
+          <a
+            className="app-button"
+            href={hrefOf({ screen: 'trainer', classId: now.class.id, view: 'desks' })}
+          >
+            {t('follow.back')}
+          </a>
+        </header>
+        {desks.length === 0 && <p>{t('debrief.nobody')}</p>}
+        {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
+        {runs.length < desks.length && (
+          <p role="status">{t('debrief.reading', { done: runs.length, all: desks.length })}</p>
+        )}
+        <div className="app-row">
+          <Switch label={t('debrief.ranking')} isOn={isRanked} onSwitch={setRanked} />
+          <Switch label={t('debrief.names')} isOn={isNamed} onSwitch={setNamed} />
+        </div>
+        <ul className="class-timeline app-card">
+          {shown.map((run) => (
+            <RunLine
+              key={run.id}
+              run={run}
+              endMs={endMs}
+              name={nameOf(run)}
+              classId={now.class.id}
+              isBeside={beside.includes(run.id)}
+              // A third one takes the place of the first.
+              onBeside={(isOn) =>
+                setBeside([...beside.filter((id) => id !== run.id), ...(isOn ? [run.id] : [])].slice(-2))
+              }
+            />
+          ))}
+        </ul>
+        {beside.length === 1 && <p role="status">{t('debrief.compareHint')}</p>}
+        {beside.length === 2 && (
+          <TwoRuns key={beside.join()} runs={runs.filter(({ id }) => beside.includes(id))} nameOf={nameOf} />
+        )}
+        <div className="class-columns">
+          <Causes runs={runs} />
+          <LetFail classId={now.class.id} endMs={endMs} />
+        </div>
+      </main>
+    </div>
+  );
+}
+
+/** What the trainer let fail, as far as any desk has come. */
+function LetFail({ classId, endMs }: { readonly classId: string; readonly endMs: number }) {
+  const { t } = useTranslation('class');
+  const { orders } = useOrders(classId);
+  const withdrawn = withdrawnIn(orders);
+  const faults = orders.filter(
+    ({ do: command, at }) => command?.type === 'injectFault' && (at ?? 0) <= endMs,
+  );
+  if (faults.length === 0) return null;
+  return (
+    <section className="app-card class-card" aria-labelledby="class-orders">
+      <h2 id="class-orders">{t('debrief.orders')}</h2>
+      <ul>
+        {faults.map((order) => (
+          <li key={order.n}>
+            {orderText(order, t)}, {whenText(order, t)}
+            {withdrawn.has(order.n) && ` (${t('plan.withdrawn')})`}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function RunLine(props: {
+  readonly run: SeatRun;
+  readonly endMs: number;
+  readonly name: string;
+  readonly classId: string;
+  readonly isBeside: boolean;
+  readonly onBeside: (isOn: boolean) => void;
+}) {
+  const { t } = useTranslation('class');
+  const { run, name, classId } = props;
+  return (
+    <li>
+      <strong>{name}</strong>
+      <Bar run={run} endMs={props.endMs} name={name} />
+      <span className="desk-number">
+        {t('debrief.lost', { value: formatNumber(Math.floor(run.lostUserMs / USER_MS_PER_MINUTE)) })}
+      </span>
+      <label className="class-choice">
+        <input
+          type="checkbox"
+          aria-label={t('debrief.compareOne', { name })}
+          checked={props.isBeside}
+          onChange={(event) => props.onBeside(event.target.checked)}
+        />{' '}
+        {t('debrief.compare')}
+      </label>
+      <a
+        className="app-button"
+        data-size="small"
+        href={hrefOf({ screen: 'trainer', classId, view: { seat: run.id, isPast: true } })}
+      >
+        {t('debrief.whole')}
+        <span className="u-hidden"> {name}</span>
+      </a>
+    </li>
+  );
+}
+
+function Switch(props: {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly onSwitch: (isOn: boolean) => void;
+}) {
+  return (
+    <label className="class-choice">
+      <input
+        type="checkbox"
+        checked={props.isOn}
+        onChange={(event) => props.onSwitch(event.target.checked)}
+      />{' '}
+      {props.label}
+    </label>
+  );
+}
+
+/** The outages of a run on the time that all have in common. */
+function Bar({ run, endMs, name }: { readonly run: SeatRun; readonly endMs: number; readonly name: string }) {
+  const { t } = useTranslation('class');
+  const part = (value: number) => `${(100 * value) / endMs}%`;
+  const list = run.outages.map(({ fromMs, toMs, users }) =>
+    t('debrief.outage', { from: formatClock(fromMs), to: formatClock(toMs), users: formatNumber(users) }),
+  );
+  return (
+    <div
+      className="class-bar"
+      role="img"
+      aria-label={t('debrief.outages', { name, list: list.join('; ') || t('debrief.noOutage') })}
+    >
+      <span className="class-bar-run" style={{ inlineSize: part(run.endMs) }} />
+      {run.outages.map(({ fromMs, toMs }) => (
+        <span
+          key={`${fromMs}-${toMs}`}
+          className="class-bar-outage"
+          style={{ insetInlineStart: part(fromMs), inlineSize: `max(3px, ${part(toMs - fromMs)})` }}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** The kinds of loss of the whole class, the dearest first. */
+function Causes({ runs }: { readonly runs: readonly SeatRun[] }) {
+  const { t } = useTranslation(['class', 'events']);
+  const sums = new Map<string, number>();
+  for (const { causes } of runs)
+    for (const { kind, userMs } of causes) sums.set(kind, (sums.get(kind) ?? 0) + userMs);
+  const found = [...sums]
+    .filter(([, userMs]) => userMs >= USER_MS_PER_MINUTE)
+    .toSorted(([, a], [, b]) => b - a);
+  if (found.length === 0) return null;
+  return (
+    <section className="app-card class-card" aria-labelledby="class-causes">
+      <h2 id="class-causes">{t('class:debrief.causes')}</h2>
+      <ol>
+        {found.map(([kind, userMs]) => (
+          <li key={kind}>
+            {t(`events:value.loss.${kind as SeatRun['causes'][number]['kind']}`)}:{' '}
+            {t('class:debrief.lost', { value: formatNumber(Math.floor(userMs / USER_MS_PER_MINUTE)) })}
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** Lives through the runs one after the other; the page stays alive between them. */
+function useSeatRuns(seats: readonly string[]): readonly SeatRun[] {
+  const ask = useTrainerLink();
+  const [runs, setRuns] = useState<readonly SeatRun[]>([]);
+  const key = seats.join();
+  useEffect(() => {
+    let isWanted = true;
+    const read = async () => {
+      const found: SeatRun[] = [];
+      for (const seat of key === '' ? [] : key.split(',')) {
+        const run = await readSeatRun(ask, seat);
+        if (!isWanted) return;
+        if (run !== null) found.push(run);
+        setRuns([...found]);
+      }
+    };
+    void read();
+    return () => {
+      isWanted = false;
+    };
+  }, [ask, key]);
+  return runs;
+}

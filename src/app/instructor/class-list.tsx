@@ -1,0 +1,219 @@
+import { levelIndex } from 'virtual:levels';
+import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ClassRecord } from '#classroom';
+import { textsFor } from '#i18n';
+import type { Refused } from '../api/ask-server.ts';
+import { errorText } from '../api/error-text.ts';
+import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
+import { hrefOf } from '../routes/route.ts';
+import { navigate } from '../routes/use-route.ts';
+import { useServices } from '../services/services.ts';
+import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
+import { useLevelTexts } from '../shell/level-title.ts';
+import { useStore } from '../store/external-store.ts';
+import { AccountMenu } from './account-menu.tsx';
+import { NewExamForm } from './exam/new-exam-form.tsx';
+import { useTrainerLink } from './trainer-link.ts';
+
+/** How long the server keeps a class. */
+const KEPT_MS = 30 * 24 * 3_600_000;
+
+/** All classes of this server, and the form that makes a new one. */
+export function ClassList({ onToken }: { readonly onToken: (token: string) => void }) {
+  const { t } = useTranslation('class');
+  const ask = useTrainerLink();
+  const [classes, setClasses] = useState<readonly ClassRecord[] | null>(null);
+  const [levels, setLevels] = useState<readonly string[] | null>(null);
+  const [problem, setProblem] = useState<Refused | null>(null);
+  const [leaving, setLeaving] = useState<ClassRecord | null>(null);
+  const [round, setRound] = useState(0);
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The password's field had the focus, and is gone.
+  useEffect(() => heading.current?.focus(), []);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each round asks anew
+  useEffect(() => {
+    void ask<{ classes: readonly ClassRecord[]; levels: readonly string[] }>('GET', 'classes').then(
+      (answer) => {
+        if (!answer.ok) return setProblem(answer.error);
+        setClasses(answer.value.classes);
+        setLevels(answer.value.levels);
+      },
+    );
+  }, [ask, round]);
+  const remove = async ({ id }: ClassRecord) => {
+    setLeaving(null);
+    const answer = await ask('DELETE', `classes/${id}`);
+    if (!answer.ok) setProblem(answer.error);
+    setRound(round + 1);
+    // The button that was pressed goes with the class.
+    heading.current?.focus();
+  };
+  return (
+    <div className="app-screen">
+      <main className="app-page trainer" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <h1 ref={heading} tabIndex={-1}>
+            {t('trainer.title')}
+          </h1>
+          <AccountMenu onToken={onToken} />
+        </header>
+        {problem !== null && (
+          <p className="app-notice" data-kind="error" role="alert">
+            {errorText(problem, t)}
+          </p>
+        )}
+        <section aria-labelledby="classes">
+          <h2 id="classes">{t('trainer.classes')}</h2>
+          {classes?.length === 0 && <p className="class-quiet">{t('trainer.none')}</p>}
+          <ul className="class-list">
+            {classes?.map((one) => (
+              <ClassItem key={one.id} one={one} onDelete={() => setLeaving(one)} />
+            ))}
+          </ul>
+        </section>
+        {levels !== null && <NewForms levels={levels} onProblem={setProblem} />}
+        {leaving !== null && (
+          <ConfirmDialog
+            title={t('trainer.deleteTitle', { title: leaving.settings.title })}
+            body={t('trainer.deleteBody')}
+            confirm={t('trainer.delete')}
+            onConfirm={() => void remove(leaving)}
+            onCancel={() => setLeaving(null)}
+          />
+        )}
+      </main>
+    </div>
+  );
+}
+
+function ClassItem({ one, onDelete }: { readonly one: ClassRecord; readonly onDelete: () => void }) {
+  const { t, i18n } = useTranslation('class');
+  const date = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' });
+  const { title, levelId, levelTitles, exam } = one.settings;
+  return (
+    <li className="app-card">
+      <div>
+        <strong>{title}</strong>
+        <span className="class-list-pin">{one.pin}</span>
+        <p className="class-quiet">
+          {exam !== undefined && `${t('exam.kind')}: `}
+          {textsFor(levelTitles, i18n.language) ?? levelId} ·{' '}
+          {t('trainer.kept', { date: date.format(exam?.keptUntil ?? one.created + KEPT_MS) })}
+        </p>
+      </div>
+      <div className="app-row">
+        <a
+          className="app-button"
+          data-kind="primary"
+          href={hrefOf({ screen: 'trainer', classId: one.id, view: exam === undefined ? 'desks' : 'exam' })}
+          aria-label={`${t('trainer.open')}: ${title}`}
+        >
+          {t('trainer.open')}
+        </a>
+        <button
+          type="button"
+          className="app-button"
+          data-kind="quiet"
+          aria-label={`${t('trainer.delete')}: ${title}`}
+          onClick={onDelete}
+        >
+          {t('trainer.delete')}
+        </button>
+      </div>
+    </li>
+  );
+}
+
+interface NewClassProps {
+  readonly levels: readonly string[];
+  readonly onProblem: (problem: Refused) => void;
+}
+
+const NewForms = (props: NewClassProps) => (
+  <div className="class-columns">
+    <NewClassForm {...props} />
+    <NewExamForm />
+  </div>
+);
+
+function NewClassForm(props: NewClassProps) {
+  const { t, i18n } = useTranslation('class');
+  const ask = useTrainerLink();
+  const id = useId();
+  const { keeper } = useServices();
+  const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget);
+    const levelId = String(form.get('level'));
+    const isOnServer = props.levels.includes(levelId) || levelIndex.some((level) => level.id === levelId);
+    const answer = await ask<ClassRecord>('POST', 'classes', {
+      title: String(form.get('title')),
+      levelId,
+      ...(isOnServer ? {} : { level: await loadAnyLevel(keeper, levelId) }),
+      seeds: String(form.get('seeds')),
+      clock: String(form.get('clock')),
+    });
+    if (answer.ok) navigate({ screen: 'trainer', classId: answer.value.id, view: 'desks' });
+    else props.onProblem(answer.error);
+  };
+  const choice = (name: string, value: string, text: string, isFirst: boolean) => (
+    <label className="class-choice">
+      <input type="radio" name={name} value={value} defaultChecked={isFirst} /> {text}
+    </label>
+  );
+  return (
+    <section aria-labelledby={`${id}-title`} className="app-card class-new">
+      <h2 id={`${id}-title`}>{t('trainer.newClass')}</h2>
+      <form onSubmit={(event) => void submit(event)}>
+        <label htmlFor={`${id}-name`}>{t('trainer.name')}</label>
+        <input id={`${id}-name`} name="title" required maxLength={40} defaultValue={today} />
+        <LevelChoice beside={props.levels} />
+        <fieldset>
+          <legend>{t('trainer.seeds')}</legend>
+          {choice('seeds', 'same', t('trainer.seedsSame'), true)}
+          {choice('seeds', 'own', t('trainer.seedsOwn'), false)}
+        </fieldset>
+        <fieldset>
+          <legend>{t('trainer.clock')}</legend>
+          {choice('clock', 'own', t('trainer.clockOwn'), true)}
+          {choice('clock', 'class', t('trainer.clockClass'), false)}
+        </fieldset>
+        <button type="submit" className="app-button" data-kind="primary">
+          {t('trainer.make')}
+        </button>
+      </form>
+    </section>
+  );
+}
+
+/** The levels of the course, the trainer's own, and those that lie beside the server. */
+function LevelChoice({ beside }: { readonly beside: readonly string[] }) {
+  const { t } = useTranslation('class');
+  const id = useId();
+  const ownLevels = useStore(useServices().ownLevels);
+  const textsOf = useLevelTexts();
+  const own = Object.entries(ownLevels).flatMap(([level, { isReady }]) => (isReady ? [level] : []));
+  const group = (label: string, levels: readonly string[]) =>
+    levels.length > 0 && (
+      <optgroup label={label}>
+        {levels.map((level) => (
+          <option key={level} value={level}>
+            {textsOf(level).title}
+          </option>
+        ))}
+      </optgroup>
+    );
+  const course = levelIndex.map((level) => level.id);
+  return (
+    <>
+      <label htmlFor={id}>{t('trainer.level')}</label>
+      <select id={id} name="level" defaultValue={course[1]}>
+        {group(t('trainer.course'), course)}
+        {group(t('trainer.own'), own)}
+        {group(t('trainer.beside'), beside)}
+      </select>
+    </>
+  );
+}

@@ -1,0 +1,104 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { byNeed, type DeskOverview, levelKeyOf } from '#classroom';
+import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
+import { AttemptsDialog } from './attempts-dialog.tsx';
+import { DeskLine } from './desk-line.tsx';
+import { useObjectiveTitles } from './objective-titles.ts';
+import { useTrainerLink } from './trainer-link.ts';
+import type { ClassNow } from './use-class.ts';
+
+const columns = [
+  'name',
+  'needs',
+  'withoutMail',
+  'lost',
+  'objective',
+  'time',
+  'idle',
+  'hints',
+  'attempts',
+  'actions',
+] as const;
+
+/** The desks as a table, whoever needs help first on top. */
+export function DeskTable(props: {
+  readonly now: ClassNow;
+  readonly chosen: ReadonlySet<string>;
+  readonly onChoose: (chosen: ReadonlySet<string>) => void;
+}) {
+  const { t } = useTranslation('class');
+  const { now, chosen } = props;
+  const [dialog, setDialog] = useState<{
+    readonly kind: 'attempts' | 'remove';
+    readonly seat: string;
+  } | null>(null);
+  const selected = now.desks.find(({ id }) => id === dialog?.seat);
+  const close = () => setDialog(null);
+  const titles = useObjectiveTitles(levelKeyOf(now.class.settings));
+  const desks = byNeed(now.desks, now.clock);
+  const toggle = (id: string) => {
+    const next = new Set(chosen);
+    if (!next.delete(id)) next.add(id);
+    props.onChoose(next);
+  };
+  const isAll = desks.every(({ id }) => chosen.has(id));
+  return (
+    <section className="desk-scroll app-card" aria-label={t('desk.seats', { count: desks.length })}>
+      <table className="desk-table">
+        <thead>
+          <tr>
+            <td>
+              <input
+                type="checkbox"
+                aria-label={t('desk.chooseAll')}
+                checked={isAll}
+                onChange={() => props.onChoose(new Set(isAll ? [] : desks.map(({ id }) => id)))}
+              />
+            </td>
+            {columns.map((column) => (
+              <th key={column} scope="col">
+                {t(`desk.col.${column}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {desks.map((desk) => (
+            <DeskLine
+              key={desk.id}
+              desk={desk}
+              now={now}
+              titles={titles}
+              isChosen={chosen.has(desk.id)}
+              onToggle={() => toggle(desk.id)}
+              onAttempts={() => setDialog({ kind: 'attempts', seat: desk.id })}
+              onRemove={() => setDialog({ kind: 'remove', seat: desk.id })}
+            />
+          ))}
+        </tbody>
+      </table>
+      {dialog?.kind === 'attempts' && selected && (
+        <AttemptsDialog classId={now.class.id} desk={selected} onClose={close} />
+      )}
+      {dialog?.kind === 'remove' && selected && <RemoveDialog desk={selected} onClose={close} />}
+    </section>
+  );
+}
+
+function RemoveDialog({ desk, onClose }: { readonly desk: DeskOverview; readonly onClose: () => void }) {
+  const { t } = useTranslation('class');
+  const ask = useTrainerLink();
+  return (
+    <ConfirmDialog
+      title={t('desk.removeTitle', { name: desk.name })}
+      body={t('desk.removeBody')}
+      confirm={t('desk.remove')}
+      onConfirm={() => {
+        onClose();
+        void ask('DELETE', `seats/${desk.id}`);
+      }}
+      onCancel={onClose}
+    />
+  );
+}

@@ -1,0 +1,117 @@
+import { type FormEvent, type InputHTMLAttributes, useEffect, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ClassRecord } from '#classroom';
+import type { ExamOffer, NewHeldExam } from '#exam';
+import { textsFor } from '#i18n';
+import type { Refused } from '../../api/ask-server.ts';
+import { errorText } from '../../api/error-text.ts';
+import { navigate } from '../../routes/use-route.ts';
+import { useTrainerLink } from '../trainer-link.ts';
+
+const HOUR_MS = 3_600_000;
+const FIVE_MINUTES_MS = 5 * 60_000;
+
+/** An instant as a field for date and time has it: in the time of this place. */
+function fieldTime(at: number): string {
+  const local = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
+  return local.toISOString().slice(0, 16);
+}
+
+/** What was entered. */
+function wantedIn(form: FormData): NewHeldExam {
+  const text = (name: string) => String(form.get(name) ?? '').trim();
+  return {
+    title: text('title'),
+    examId: text('exam'),
+    from: new Date(text('from')).getTime(),
+    until: new Date(text('until')).getTime(),
+    password: text('password'),
+    draw: text('draw') === 'same' ? 'same' : 'own',
+    keptDays: Number(text('keptDays')),
+    holdReview: form.has('holdReview'),
+  };
+}
+
+/** The form that makes a sitting of an exam. */
+export function NewExamForm() {
+  const { t } = useTranslation('class');
+  const ask = useTrainerLink();
+  const id = useId();
+  const [exams, setExams] = useState<readonly ExamOffer[]>([]);
+  const [problem, setProblem] = useState<Refused | null>(null);
+  useEffect(() => {
+    void ask<{ exams: readonly ExamOffer[] }>('GET', 'exams').then((answer) => {
+      if (answer.ok) setExams(answer.value.exams);
+      else setProblem(answer.error);
+    });
+  }, [ask]);
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const answer = await ask<ClassRecord>('POST', 'exams', wantedIn(new FormData(event.currentTarget)));
+    if (answer.ok) navigate({ screen: 'trainer', classId: answer.value.id, view: 'exam' });
+    else setProblem(answer.error);
+  };
+  return (
+    <section aria-labelledby={id} className="app-card class-new">
+      <h2 id={id}>{t('exam.new')}</h2>
+      <form onSubmit={(event) => void submit(event)}>
+        <Fields exams={exams} />
+        {problem !== null && (
+          <p className="app-notice" data-kind="error" role="alert">
+            {errorText(problem, t)}
+          </p>
+        )}
+        <button type="submit" className="app-button" data-kind="primary">
+          {t('exam.make')}
+        </button>
+      </form>
+    </section>
+  );
+}
+
+function Fields({ exams }: { readonly exams: readonly ExamOffer[] }) {
+  const { t, i18n } = useTranslation('class');
+  const id = useId();
+  const [now] = useState(() => Math.floor(Date.now() / FIVE_MINUTES_MS) * FIVE_MINUTES_MS);
+  const field = (
+    name: 'title' | 'from' | 'until' | 'password' | 'keptDays',
+    props: InputHTMLAttributes<HTMLInputElement>,
+  ) => (
+    <>
+      <label htmlFor={`${id}-${name}`}>{t(`exam.${name}`)}</label>
+      <input id={`${id}-${name}`} name={name} {...props} />
+    </>
+  );
+  const instant = (name: 'from' | 'until', at: number) =>
+    field(name, { type: 'datetime-local', required: true, defaultValue: fieldTime(at) });
+  const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(now);
+  return (
+    <>
+      {field('title', { required: true, maxLength: 40, defaultValue: today })}
+      <label htmlFor={`${id}-exam`}>{t('exam.exam')}</label>
+      <select id={`${id}-exam`} name="exam" required>
+        {exams.map(({ id: exam, text, minutes }) => (
+          <option key={exam} value={exam}>
+            {t('exam.offer', { title: textsFor(text, i18n.language)?.title ?? exam, minutes })}
+          </option>
+        ))}
+      </select>
+      {instant('from', now)}
+      {instant('until', now + 3 * HOUR_MS)}
+      {field('password', { maxLength: 100, autoComplete: 'off' })}
+      <fieldset>
+        <legend>{t('exam.draw')}</legend>
+        {(['same', 'own'] as const).map((value) => (
+          <label key={value} className="class-choice">
+            <input type="radio" name="draw" value={value} defaultChecked={value === 'same'} />{' '}
+            {t(`exam.drawn.${value}`)}
+          </label>
+        ))}
+      </fieldset>
+      <label className="class-choice">
+        <input type="checkbox" name="holdReview" defaultChecked /> {t('review.hold')}
+      </label>
+      {field('keptDays', { type: 'number', min: 1, max: 3660, required: true, defaultValue: 365 })}
+    </>
+  );
+}

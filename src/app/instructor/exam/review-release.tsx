@@ -1,0 +1,37 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { HeldOverview } from '#exam';
+import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+
+/** Releases a withheld review before the sitting closes. */
+export function ReviewRelease({
+  now,
+  onRelease,
+}: {
+  readonly now: HeldOverview;
+  readonly onRelease: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const [isConfirming, setConfirming] = useState(false);
+  const unfinished = now.candidates.filter((candidate) => !candidate.now.isOver).length;
+  return (
+    <div className="class-tools">
+      <button type="button" className="app-button" data-size="small" onClick={() => setConfirming(true)}>
+        {t('review.release')}
+      </button>
+      <span className="class-quiet">{t('review.held')}</span>
+      {isConfirming && (
+        <ConfirmDialog
+          title={t('review.confirmTitle')}
+          body={t('review.confirmBody', { unfinished })}
+          confirm={t('review.release')}
+          onCancel={() => setConfirming(false)}
+          onConfirm={() => {
+            setConfirming(false);
+            onRelease();
+          }}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+import { useTranslation } from 'react-i18next';
+import { formatClock, textsFor } from '#i18n';
+import type { CompiledLevel } from '#levels';
+import { openAnySave } from '#released';
+import { inThisRun } from '../../game/run-words.ts';
+import { usePromise } from '../../shell/use-promise.ts';
+
+const MS_PER_MINUTE = 60_000;
+
+/** What a run came to when the engine lives through it again. */
+export function RoomFacts(props: {
+  /** Nothing was done in the room without one. */
+  readonly save: { readonly level: CompiledLevel } | undefined;
+  readonly grade: number;
+}) {
+  const { t, i18n } = useTranslation('class');
+  const { save, grade } = props;
+  const opened = usePromise(async () => ({ run: save && (await openAnySave(save, () => null)) }), '');
+  const text = textsFor(save?.level.texts ?? {}, i18n.language);
+  if (opened === null) return <p role="status">{t('appeal.loading')}</p>;
+  if (opened.run?.ok !== true) return <p>{t('appeal.noRun')}</p>;
+  const report = opened.run.value.report();
+  return (
+    <section>
+      <h3>{text?.title}</h3>
+      <p>
+        {t('appeal.run', {
+          grade,
+          minutes: Math.floor(report.lostUserMs / MS_PER_MINUTE),
+          medal: t(`appeal.medal.${report.medal}`),
+        })}
+      </p>
+      <ul>
+        {report.objectives.map(({ id, metAtMs }) => (
+          <li key={id}>
+            {inThisRun(text?.objectives[id]?.title ?? id, null)}:{' '}
+            {metAtMs === null ? t('appeal.unmet') : t('appeal.metAt', { time: formatClock(metAtMs) })}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,43 @@
+import { editYaml, parseYaml } from '#authoring';
+import type { FaultTarget } from '#domain';
+import { bytesOf, checkLevel, ownLevelOf } from '../custom-levels/compile-own.ts';
+import { createLevel } from '../custom-levels/create-level.ts';
+import { readOwnLevel, writeOwnLevel } from '../custom-levels/level-store.ts';
+import type { Services } from '../services/services.ts';
+import type { LessonStep } from './lesson-file.ts';
+
+const FILE = 'level.yaml';
+
+/** A level file gives a duration with a unit, where the engine uses milliseconds. */
+function levelTarget(target: FaultTarget) {
+  if (target.kind !== 'evs' || target.takesMs === undefined) return target;
+  return { kind: target.kind, evs: target.evs, takes: `${target.takesMs}ms` };
+}
+
+/** A lesson's faults as a level plans them: each at its own second, on every seed. */
+export function plannedIn(level: string, steps: readonly LessonStep[]): string {
+  const { faults } = (parseYaml(level, FILE).value ?? {}) as { readonly faults?: unknown };
+  const before = Array.isArray(faults) ? (faults as readonly unknown[]) : [];
+  const planned = steps.flatMap((step, index) => {
+    if (!('fault' in step)) return [];
+    const at = `${Math.round(step.minute * 60)}s`;
+    return [
+      { id: `lesson-${index + 1}`, kind: step.fault, target: levelTarget(step.target), delay: [at, at] },
+    ];
+  });
+  return editYaml(level, ['faults'], [...before, ...planned]);
+}
+
+/** Makes an own level of a lesson: a copy of its level in which the same things fail. Gives its id. */
+export async function levelOfLesson(
+  services: Services,
+  from: string,
+  steps: readonly LessonStep[],
+): Promise<string> {
+  const levelId = await createLevel(services, from);
+  const files = await readOwnLevel(services.keeper, levelId);
+  if (files === null) throw new Error(`${levelId} was not kept`);
+  const next = { ...files, [FILE]: plannedIn(files[FILE] ?? '', steps) };
+  await writeOwnLevel(services, levelId, next, ownLevelOf(await checkLevel(bytesOf(next), '')));
+  return levelId;
+}

@@ -1,0 +1,24 @@
+import type { OrderBody } from '#classroom';
+import type { Refused } from '../api/ask-server.ts';
+import type { AskAsTrainer } from './trainer-link.ts';
+
+/** An order with a name of its own. On plain `http:` browsers have no `randomUUID`. */
+export function newOrder(body: Omit<OrderBody, 'id'>): OrderBody {
+  const drawn = crypto.getRandomValues(new Uint32Array(4));
+  return { id: [...drawn].map((part) => part.toString(36)).join(''), ...body };
+}
+
+/** A way to give one desk orders, each of which comes to its number, or to null when it was refused. */
+export function orderTo(
+  ask: AskAsTrainer,
+  classId: string,
+  seatId: string,
+  onAnswer: (problem: Refused | null) => void,
+): (body: Partial<OrderBody>) => Promise<number | null> {
+  return async (body) => {
+    const order = newOrder({ to: [seatId], at: null, ...body });
+    const answer = await ask<{ readonly n: number }>('POST', `classes/${classId}/orders`, order);
+    onAnswer(answer.ok ? null : answer.error);
+    return answer.ok ? answer.value.n : null;
+  };
+}

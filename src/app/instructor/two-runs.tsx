@@ -1,0 +1,99 @@
+import { useDeferredValue, useId, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { lostUserMs, usersWithoutMail } from '#domain/selectors';
+import { formatNumber } from '#i18n';
+import { ms } from '#kernel';
+import type { Session } from '#session';
+import { EventLog } from '../debrief/event-log.tsx';
+import { eventWords } from '../debrief/event-words.ts';
+import { ClusterThen } from '../debrief/moment.tsx';
+import { levelTextOf } from '../game/level-text.ts';
+import { clockText } from '../play/clock-text.ts';
+import { Loading } from '../shell/loading.tsx';
+import { usePromise } from '../shell/use-promise.ts';
+import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { liveSeat, type SeatRun } from './seat-runs.ts';
+import { useTrainerLink } from './trainer-link.ts';
+import '../debrief/debrief.css';
+
+const STEP_MS = 1000;
+
+/** Two runs of a class at the same instant: what was done in each, and what became of the cluster. */
+export function TwoRuns(props: {
+  readonly runs: readonly SeatRun[];
+  readonly nameOf: (run: SeatRun) => string;
+}) {
+  const { t } = useTranslation('class');
+  const ask = useTrainerLink();
+  const id = useId();
+  const { runs } = props;
+  const lived = usePromise(async () => {
+    const found = await Promise.all(runs.map((run) => liveSeat(ask, run.id)));
+    return found.map((one) => (one.ok ? one.value.session : null));
+  }, runs.map((run) => run.id).join());
+  const endMs = Math.max(1, ...runs.map((run) => run.endMs));
+  const [at, setAt] = useState(() => Math.min(...runs.map((run) => run.outages[0]?.fromMs ?? run.endMs)));
+  const instant = useDeferredValue(at);
+  if (lived === null) return <Loading />;
+  const world = lived[0]?.frame().world;
+  const time = world === undefined ? '' : clockText(world, at);
+  return (
+    <section className="two-runs" aria-labelledby={`${id}-title`}>
+      <h2 id={`${id}-title`}>{t('debrief.compare')}</h2>
+      <label className="two-runs-time">
+        {t('debrief.instant')} <strong className="class-time">{time}</strong>
+        <input
+          type="range"
+          min={0}
+          max={endMs}
+          step={STEP_MS}
+          value={at}
+          aria-valuetext={time}
+          onChange={(event) => setAt(Number(event.target.value))}
+        />
+      </label>
+      <div className="two-runs-columns">
+        {runs.map((run, index) => {
+          const session = lived[index] ?? null;
+          if (session === null) return null;
+          return (
+            <OneOfTwo key={run.id} name={props.nameOf(run)} session={session} at={instant} onAt={setAt} />
+          );
+        })}
+      </div>
+    </section>
+  );
+}
+
+function OneOfTwo(props: {
+  readonly name: string;
+  readonly session: Session;
+  readonly at: number;
+  readonly onAt: (at: number) => void;
+}) {
+  const { t, i18n } = useTranslation('class');
+  const { name, session, at } = props;
+  const { world: last } = session.frame();
+  const world = useMemo(() => session.worldAt(ms(Math.min(at, last.now))), [session, at, last]);
+  const text = levelTextOf(session.level, i18n.language, last);
+  const words = useMemo(
+    () => eventWords(session.log(), (objective) => text?.objectives[objective]?.title ?? objective),
+    [session, text],
+  );
+  return (
+    <article className="two-runs-one" aria-label={name}>
+      <h3>{name}</h3>
+      <p>
+        {t('debrief.then', {
+          users: formatNumber(usersWithoutMail(world)),
+          lost: formatNumber(Math.floor(lostUserMs(world) / USER_MS_PER_MINUTE)),
+        })}
+        {at > last.now && ` · ${t('debrief.cameTo', { time: clockText(last) })}`}
+      </p>
+      <div className="app-card class-card">
+        <EventLog world={last} at={at} onAt={props.onAt} words={words} />
+      </div>
+      <ClusterThen world={world} title={t('debrief.clusterOf', { name })} />
+    </article>
+  );
+}

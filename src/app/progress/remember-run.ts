@@ -1,0 +1,16 @@
+import type { ScoreReport } from '#domain';
+import type { Keeper } from '../store/keeper.ts';
+import { share } from '../store/shared.ts';
+import { parseLearnt, withAnswer } from './learnt.ts';
+import { cardOf } from './skills.ts';
+
+/** Plans when a level is to be played again: what went well is due later than what did not. */
+export async function rememberRun(
+  { keeper }: { readonly keeper: Keeper },
+  levelId: string,
+  { medal }: ScoreReport,
+): Promise<void> {
+  const learnt = await share(keeper, 'practice', parseLearnt);
+  const isGood = medal === 'gold' || medal === 'silver';
+  await learnt.change((before) => withAnswer(before, cardOf(levelId), isGood, new Date()));
+}

@@ -1,0 +1,23 @@
+import { useTranslation } from 'react-i18next';
+import { useServices } from '../services/services.ts';
+import { ClosableNotice } from '../shell/closable-notice.tsx';
+import { useStore } from '../store/external-store.ts';
+import { exportEverything } from './keeping.ts';
+
+/** Says that the browser keeps nothing, and offers the way out: a file. Nothing as long as all is well. */
+export function NotKept() {
+  const { t } = useTranslation('app');
+  const services = useServices();
+  const isLasting = useStore(services.keeper.isLasting);
+  return (
+    <ClosableNotice
+      isShown={!isLasting}
+      className="app-not-kept"
+      role="alert"
+      text={t('notKept.body')}
+      action={t('notKept.export')}
+      onAction={() => void exportEverything(services)}
+      close={t('notKept.close')}
+    />
+  );
+}

@@ -1,0 +1,82 @@
+import { levelIndex } from 'virtual:levels';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type Learnt, parseLearnt } from '../../progress/learnt.ts';
+import { type SkillStanding, standings, todaysLevel } from '../../progress/skills.ts';
+import { hrefOf } from '../../routes/route.ts';
+import { useServices } from '../../services/services.ts';
+import { useLevelTexts } from '../../shell/level-title.ts';
+import { Loading } from '../../shell/loading.tsx';
+import { usePromise } from '../../shell/use-promise.ts';
+import { useStore } from '../../store/external-store.ts';
+import { type Shared, share } from '../../store/shared.ts';
+import './skills.css';
+
+/** What one can, what is due again, and what to do today. */
+export function SkillsScreen() {
+  const { keeper } = useServices();
+  const learnt = usePromise(() => share(keeper, 'practice', parseLearnt), 'practice');
+  return learnt === null ? <Loading /> : <Skills store={learnt} />;
+}
+
+function Skills({ store }: { readonly store: Shared<Learnt> }) {
+  const { t } = useTranslation('practice');
+  const progress = useStore(useServices().progress);
+  const learnt = useStore(store);
+  const now = useMemo(() => new Date(), []);
+  const textsOf = useLevelTexts();
+  const today = todaysLevel(levelIndex, progress, learnt, now);
+  return (
+    <div className="app-screen">
+      <main className="app-page" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <h1>{t('skills.title')}</h1>
+          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
+            {t('course')}
+          </a>
+        </header>
+        <p className="app-text">{t('skills.lead')}</p>
+        <div className="app-row skills-today">
+          {today !== null && (
+            <a
+              className="app-button"
+              data-kind="primary"
+              href={hrefOf({ screen: 'briefing', levelId: today })}
+            >
+              {t('skills.today', { level: textsOf(today).title })}
+            </a>
+          )}
+          <a className="app-button" href={hrefOf({ screen: 'practice' })}>
+            {t('skills.questions')}
+          </a>
+        </div>
+        <ul className="skills">
+          {standings(levelIndex, progress, learnt, now).map((standing) => (
+            <Row key={standing.skill} standing={standing} nameOf={(id) => textsOf(id).title} />
+          ))}
+        </ul>
+      </main>
+    </div>
+  );
+}
+
+function Row(props: { readonly standing: SkillStanding; readonly nameOf: (levelId: string) => string }) {
+  const { t } = useTranslation(['practice', 'app']);
+  const { skill, won, levels, due, next } = props.standing;
+  const name = t(`app:course.skill.${skill}`);
+  return (
+    <li className="app-card skills-row">
+      <div>
+        <strong id={`skill-${skill}`}>{name}</strong>
+        <meter aria-labelledby={`skill-${skill}`} min={0} max={levels} value={won} />
+        <p>
+          {t('practice:skills.won', { won, levels })}
+          {due.length > 0 && ` · ${t('practice:skills.due', { count: due.length })}`}
+        </p>
+      </div>
+      <a className="app-button" href={hrefOf({ screen: 'briefing', levelId: next })}>
+        {props.nameOf(next)}
+      </a>
+    </li>
+  );
+}

@@ -1,0 +1,77 @@
+import { createContext, useContext } from 'react';
+import { type LanguageId, negotiateLanguage, setLanguage } from '#i18n';
+import { applyAppearance } from '#ui';
+import { type Progress, parseProgress } from '../progress/progress.ts';
+import { useStore } from '../store/external-store.ts';
+import { type Keeper, openKeeper } from '../store/keeper.ts';
+import { type OwnLevels, parseOwnLevels } from '../store/own-levels.ts';
+import { parseSettings, type Settings } from '../store/settings.ts';
+import { type Shared, share } from '../store/shared.ts';
+
+/** What every screen may use: made once, before the first render, and never replaced. */
+export interface Services {
+  readonly keeper: Keeper;
+  readonly settings: Shared<Settings>;
+  readonly progress: Shared<Progress>;
+  readonly ownLevels: Shared<OwnLevels>;
+}
+
+/** Reads what is kept and begins to keep every change of it. */
+export async function openServices(): Promise<Services> {
+  const keeper = await (window.clusterRoomKeeper ?? openKeeper());
+  const [settings, progress, ownLevels] = await Promise.all([
+    share(keeper, 'settings', parseSettings),
+    share(keeper, 'progress', parseProgress),
+    share(keeper, 'own-levels', parseOwnLevels),
+  ]);
+  return { keeper, settings, progress, ownLevels };
+}
+
+/** The language that the settings mean. */
+export function languageIn(settings: Settings): LanguageId {
+  return settings.language ?? negotiateLanguage(navigator.languages);
+}
+
+/** Brings theme, motion, text size and language of the page in line with the settings, now and at each change. */
+export function followSettings(settings: Shared<Settings>): void {
+  let language = languageIn(settings.get());
+  const apply = () => {
+    const now = settings.get();
+    applyLook(now);
+    const wanted = languageIn(now);
+    if (wanted !== language) {
+      language = wanted;
+      void setLanguage(wanted);
+    }
+  };
+  apply();
+  settings.subscribe(apply);
+}
+
+const ServicesContext = createContext<Services | null>(null);
+
+/** Hands the services to the screens. */
+export const ServicesProvider = ServicesContext.Provider;
+
+/** The services, in a component. */
+export function useServices(): Services {
+  const services = useContext(ServicesContext);
+  if (services === null) throw new Error('There is no ServicesProvider');
+  return services;
+}
+
+/** The settings and the way to change some of them. */
+export function useSettings(): readonly [Settings, (change: Partial<Settings>) => void] {
+  const { settings } = useServices();
+  const value = useStore(settings);
+  return [value, (change) => void settings.change((now) => ({ ...now, ...change }))];
+}
+
+function applyLook(settings: Settings): void {
+  applyAppearance({
+    theme: settings.theme === 'contrast' ? 'dark' : settings.theme,
+    contrast: settings.theme === 'contrast' ? 'high' : 'system',
+    motion: settings.motion,
+    textScale: settings.textSize / 100,
+  });
+}

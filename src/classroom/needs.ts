@@ -1,0 +1,49 @@
+import type { AttemptResult, DeskOverview } from './messages.ts';
+
+/** Why a trainer should look at a desk, the most urgent first. */
+export const needs = [
+  'hand',
+  'doubt',
+  'outage',
+  'offline',
+  'idle',
+  'fine',
+  'verifying',
+  'new',
+  'won',
+  'lost',
+] as const;
+export type Need = (typeof needs)[number];
+
+/** No word from a desk for this long: its line is down. */
+const SILENT_MS = 25_000;
+/** A trainee who has done nothing for this long may be stuck. */
+const IDLE_MS = 5 * 60_000;
+
+/** What a desk needs now. `clock`: the server's wall-clock ms. */
+export function needOf(desk: DeskOverview, clock: number): Need {
+  if (desk.isHandRaised) return 'hand';
+  if (desk.doubt !== null) return 'doubt';
+  if (desk.row === null && desk.isVerifying) return 'verifying';
+  if (desk.row === null || desk.heard === null) return 'new';
+  if (desk.row.outcome !== 'running') return desk.row.outcome;
+  if (desk.row.withoutMail > 0) return 'outage';
+  if (clock - desk.heard > SILENT_MS) return 'offline';
+  return clock - (desk.acted ?? desk.heard) > IDLE_MS ? 'idle' : 'fine';
+}
+
+/** The desks in the order in which somebody should go round; in one state by minutes lost. */
+export function byNeed(desks: readonly DeskOverview[], clock: number): readonly DeskOverview[] {
+  const lost = ({ row }: DeskOverview) => row?.lostUserMs ?? 0;
+  return desks.toSorted(
+    (one, other) =>
+      Number(other.isAskedFor) - Number(one.isAskedFor) ||
+      needs.indexOf(needOf(one, clock)) - needs.indexOf(needOf(other, clock)) ||
+      lost(other) - lost(one),
+  );
+}
+
+export function attemptStatus({ attempt, row, doubt }: AttemptResult, desk: DeskOverview) {
+  if (doubt !== null || row === null) return 'unverified';
+  return row.outcome === 'running' && attempt < desk.attempt ? 'abandoned' : row.outcome;
+}
