@@ -3,11 +3,12 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { z } from 'zod';
-import { faultSpecs } from '#domain';
+import { type FaultKind, faultSpecs } from '#domain';
 import { examSchema } from '#exam';
 import { consoleIds } from '../../src/levels/console-ids.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
 import { blundersSchema, scriptSchema } from '../../src/levels/script-schema.ts';
+import { fieldsOfFault } from '../../src/scenarios/fault-words.ts';
 import { scenarioSchema } from '../../src/scenarios/scenario-schema.ts';
 
 const LINE = 110;
@@ -42,13 +43,24 @@ const schemas: Readonly<Record<string, z.ZodType>> = {
 };
 
 /** Names of fields in a JSON Schema. What a command takes is listed by the command line. */
-function fieldsIn(value: unknown): readonly string[] {
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, inner]) => {
-    if (key !== 'properties') return fieldsIn(inner);
-    const { systemManager: _ofCommands, ...fields } = inner as Record<string, unknown>;
-    return [...Object.keys(fields), ...Object.values(fields).flatMap(fieldsIn)];
-  });
+function fieldsIn({
+  $defs,
+  ...root
+}: {
+  readonly $defs: Readonly<Record<string, unknown>>;
+}): readonly string[] {
+  const visited = new Set<object>();
+  const visit = (value: unknown): readonly string[] => {
+    if (typeof value !== 'object' || value === null || visited.has(value)) return [];
+    visited.add(value);
+    return Object.entries(value).flatMap(([key, inner]) => {
+      if (key === '$ref') return visit($defs[inner.replace('#/$defs/', '')]);
+      if (key !== 'properties') return visit(inner);
+      const { systemManager: _ofCommands, ...fields } = inner as Record<string, unknown>;
+      return [...Object.keys(fields), ...Object.values(fields).flatMap(visit)];
+    });
+  };
+  return visit(root);
 }
 
 /** Fields of a schema that no page with such a name mentions as code. */
@@ -150,8 +162,21 @@ describe('README and docs', () => {
     );
     const hits = Object.entries(faultSpecs).map(([kind, spec]) => [kind, spec.hits]);
     expect(listed.toSorted()).toEqual(hits.toSorted());
-    const inCases = codeIn(section('docs/scenario-steps.md', 'Faults'));
-    expect(Object.keys(faultSpecs).filter((kind) => !inCases.includes(kind))).toEqual([]);
+  });
+
+  it('list the scenario fields for every fault kind', () => {
+    const rows = [...section('docs/scenario-steps.md', 'Faults').matchAll(/^\| (`.+?) \| (.+) \|$/gm)];
+    const fieldsFor = (name: string) =>
+      rows
+        .filter(([, names = '']) => codeIn(names).includes(name))
+        .map(([, , fields = '']) => codeIn(fields).map((field) => field.split(':')[0]));
+    for (const kind of Object.keys(faultSpecs) as FaultKind[]) {
+      const [target] = faultSpecs[kind].hits;
+      expect(fieldsFor(target), kind).toHaveLength(1);
+      expect([...fieldsFor(target), ...fieldsFor(kind)].flat(), kind).toEqual(
+        expect.arrayContaining([...fieldsOfFault(kind)]),
+      );
+    }
   });
 
   it('list every console', () => {

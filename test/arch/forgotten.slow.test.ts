@@ -20,7 +20,11 @@ describe('a field of a command that is only in its type', () => {
 });
 
 describe('a kind of fault', () => {
-  const plant = { path: 'src/domain/run/goal.ts', find: "  | 'power'", replace: "  | 'flood'\n  | 'power'" };
+  const plant = {
+    path: 'src/domain/run/faults/hardware-faults.ts',
+    find: 'readonly power: true;',
+    replace: 'readonly power: true; readonly flood: true;',
+  };
 
   it('does not compile while nothing says what it does', () => {
     const path = 'src/domain/run/faults/fault-specs.ts';

@@ -1,10 +1,11 @@
+import { beginChart } from '../core/chart-runner.ts';
 import type { DiskId, GroupId, NetworkId, NodeId } from '../core/ids.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { beginChart } from '../engine/chart-runner.ts';
 import { serviceRights } from '../windows/security.ts';
 import { detectedNetworks } from './analysis/analysis.ts';
 import { members } from './members.ts';
+import { interfaceSpec } from './membership/interface-actions.ts';
 import { interfaceChart } from './states.ts';
 import type { ClusterNetwork } from './world.ts';
 
@@ -41,7 +42,7 @@ export function watchInterfaces(tx: Tx): void {
   for (const node of members(tx.world)) {
     for (const network of rows(tx.world, 'network')) {
       const chart = interfaceChart(node.id, network.id);
-      if (tx.world.charts[chart] === undefined) beginChart(tx, chart, 'interface');
+      if (tx.world.charts[chart] === undefined) beginChart(tx, chart, interfaceSpec);
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { ServerRole } from '../exchange/world.ts';
+import type { ServerRole } from '../windows/directory-roles.ts';
 
 /** Every event of the engine with its data. Names in the data are names, not ids, since a text shows them. */
 export interface DomainEventData {

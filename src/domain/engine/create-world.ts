@@ -3,10 +3,11 @@ import { deviceId, type PortId } from '../core/ids.ts';
 import { calmSurroundings } from '../core/surroundings.ts';
 import { Tx } from '../core/tx.ts';
 import type { Entities, World } from '../core/world.ts';
-import { addDevice, addDisk, beginNewCharts } from '../hardware/room-parts.ts';
+import { addDevice, addDisk } from '../hardware/device-building.ts';
 import { emptyLedger } from '../run/settle-ledger.ts';
 import { addComputer } from '../windows/fresh-windows.ts';
 import { drainUntil, settle, simVersion } from './engine.ts';
+import { beginNewCharts } from './room-parts.ts';
 import type { WorldSetup } from './world-setup.ts';
 
 const noEntities: Entities = {

@@ -1,19 +1,19 @@
 import { type Envelope, invariant, type QueueItem, type SimTime } from '#kernel';
 import { settleNlb } from '../balancing/convergence.ts';
 import { settleCluster } from '../cluster/settle-cluster.ts';
+import { deliverToChart } from '../core/chart-runner.ts';
 import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
 import { OwnTables, Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { settleDirectory } from '../exchange/directory-absence.ts';
 import { settleGoExchange } from '../goexchange/settle-goexchange.ts';
-import { settleHardware } from '../hardware/settle-hardware.ts';
 import { settleGoal } from '../run/settle-goal.ts';
 import { settleLedger } from '../run/settle-ledger.ts';
-import { deliverToChart } from './chart-runner.ts';
-import type { Command } from './command-specs.ts';
-import { specOf } from './command-specs.ts';
+import { settleHardware } from '../windows/settle-hardware.ts';
+import { type Command, specOf } from './command-specs.ts';
 import { handlers } from './handlers.ts';
+import { machineSpecOf } from './machine-specs.ts';
 import { queryCommand } from './query-command.ts';
 
 /** Version of the rules. A change of any rule raises it, and older saves go on through a step in `migrations.ts`. */
@@ -38,7 +38,10 @@ function deliver(world: World, item: QueueItem, own: OwnTables): World {
   const tx = new Tx({ ...world, now: item.at, queue: world.queue.slice(1) }, item.cause as Cause, own);
   const handler = handlers[item.to];
   if (handler !== undefined) handler(tx, item.event);
-  else deliverToChart(tx, item.to, item.event);
+  else {
+    const chart = tx.world.charts[item.to];
+    if (chart !== undefined) deliverToChart(tx, item.to, machineSpecOf(chart.machine), item.event);
+  }
   settle(tx);
   return tx.world;
 }

@@ -1,3 +1,4 @@
+import { invariant } from '#kernel';
 import { groupSpec } from '../cluster/groups/group-actions.ts';
 import { clusterServiceSpec } from '../cluster/membership/cluster-service-actions.ts';
 import { interfaceSpec } from '../cluster/membership/interface-actions.ts';
@@ -19,3 +20,10 @@ export const machineSpecs: Readonly<Record<string, MachineSpec>> = {
   quorum: quorumSpec,
   resource: resourceSpec,
 };
+
+/** Returns the spec of the machine with this ID. */
+export function machineSpecOf(machine: string): MachineSpec {
+  const spec = machineSpecs[machine];
+  invariant(spec !== undefined, `no machine ${machine}`);
+  return spec;
+}

@@ -2,7 +2,7 @@ import type { TimingProfile } from '../core/timing.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
 import type { Mailboxes } from '../exchange/world.ts';
 import type { BoughtLicences } from '../goexchange/world.ts';
-import type { DeviceSetup } from '../hardware/room-parts.ts';
+import type { DeviceSetup } from '../hardware/device-building.ts';
 import type { Shelf } from '../hardware/shelf.ts';
 import type { CableKind } from '../hardware/world.ts';
 import type { ColleagueDeed, Objective, PlannedFault } from '../run/goal.ts';

@@ -1,19 +1,9 @@
+import { isAttendant, isStore, mtaType } from '../cluster/resources/resource-types.ts';
 import { resourcesOf } from '../cluster/resources/resources.ts';
 import type { Group, Resource } from '../cluster/world.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ExchangeVirtualServer } from './world.ts';
-
-/** The type of the System Attendant's resource. */
-export const attendantType = 'Microsoft Exchange System Attendant';
-
-/** The type of the Message Transfer Agent's resource. */
-export const mtaType = 'Microsoft Exchange Message Transfer Agent';
-
-/** Whether it is a System Attendant, with which a virtual server stands and falls (E-11, E-22). */
-export function isAttendant({ resourceType }: Resource): boolean {
-  return resourceType === attendantType;
-}
 
 /** The System Attendant of an EVS; undefined when only its object in the directory is left (E-70). */
 export function attendantOf(world: World, { group }: ExchangeVirtualServer): Resource | undefined {
@@ -35,14 +25,6 @@ export function builtServers(world: World): readonly ExchangeVirtualServer[] {
 export function ownsMta(world: World, { group }: ExchangeVirtualServer): boolean {
   const row = world.entities.group[group];
   return row !== undefined && resourcesOf(world, row).some(({ resourceType }) => resourceType === mtaType);
-}
-
-/** The type of the Information Store's resource. */
-export const storeType = 'Microsoft Exchange Information Store';
-
-/** Whether it is an Information Store. */
-export function isStore({ resourceType }: Resource): boolean {
-  return resourceType === storeType;
 }
 
 /** The Information Store of an EVS; undefined before it is built. */

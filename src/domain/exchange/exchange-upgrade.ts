@@ -1,9 +1,10 @@
+import { isStore } from '../cluster/resources/resource-types.ts';
 import { resourcesOf } from '../cluster/resources/resources.ts';
 import type { Resource } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { evsOf, isStore } from './exchange-resources.ts';
+import { evsOf } from './exchange-resources.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
 /** Whether the resource belongs to a virtual server of Exchange 2000, whose protocols hang on the store (Z-7). */

@@ -1,10 +1,10 @@
 import { isServing, nicOn } from '../cluster/connectivity.ts';
+import { isStore, storeType } from '../cluster/resources/resource-types.ts';
 import { resourcesOf } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { EvsId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
 import { reachesUsers } from '../windows/network.ts';
-import { isStore, storeType } from './exchange-resources.ts';
 
 /** Types whose resources must be online for a user to open the mailbox (E-22, impact 1). */
 const mailboxTypes: readonly string[] = [

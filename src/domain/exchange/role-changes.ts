@@ -3,11 +3,12 @@ import type { EvsId } from '../core/ids.ts';
 import { evsNamed, nodeNamed, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import type { RoleHolder, ServerRole } from '../windows/directory-roles.ts';
 import { startJob } from '../windows/jobs.ts';
 import type { JobOf } from '../windows/world.ts';
 import { hasRole, isOfRoutingGroup, publicStoreOf } from './server-roles.ts';
 import { storeProblem } from './stores.ts';
-import type { ExchangeVirtualServer, RoleHolder, ServerRole } from './world.ts';
+import type { ExchangeVirtualServer } from './world.ts';
 
 /** Ms until the content of the public folders is on another server and gone from the first [SIM]. */
 export const moveReplicasMs: number = minutes(20);

@@ -1,8 +1,9 @@
 import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import type { ServerRole } from '../windows/directory-roles.ts';
 import { builtServers } from './exchange-resources.ts';
 import { type PlacedStore, storesOf } from './stores.ts';
-import type { ExchangeVirtualServer, MessageStore, ServerRole } from './world.ts';
+import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
 /** Roles that can be given to another server as such; public folders go with Move All Replicas. */
 export const givenRoles = [

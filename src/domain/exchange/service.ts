@@ -1,9 +1,9 @@
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { disksWait } from '../hardware/loops.ts';
 import { type ClientUsers, clientsOf, countedUsers, usersWithout } from './clients.ts';
 import { usersNotLetIn } from './directory-absence.ts';
+import { disksWait } from './disk-waits.ts';
 import { mailState } from './mail-state.ts';
 import { mailboxesNotMounted, mailboxesOnTheirWay } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';

@@ -1,10 +1,11 @@
+import { isStore } from '../cluster/resources/resource-types.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { Group, Resource } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { evsOf, isStore, storeOf } from './exchange-resources.ts';
+import { evsOf, storeOf } from './exchange-resources.ts';
 import { leaveLostStores } from './mail-paths.ts';
 import { storageGroupLimit } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';

@@ -1,10 +1,11 @@
 import { addResource } from '../cluster/resources/resource-building.ts';
+import { isAttendant, mtaType } from '../cluster/resources/resource-types.ts';
 import type { Group, Resource, ResourceTypeName } from '../cluster/world.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { evsNamed, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { builtServers, evsOf, isAttendant, mtaType } from './exchange-resources.ts';
+import { builtServers, evsOf } from './exchange-resources.ts';
 import { firstStorageGroups, putStorageGroups } from './store-building.ts';
 import type { ExchangeVirtualServer, Mailboxes } from './world.ts';
 

@@ -1,3 +1,4 @@
+import { isStore, storeType } from '../cluster/resources/resource-types.ts';
 import { isActive, resourceChart } from '../cluster/states.ts';
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
 import { chartPath } from '../core/charts.ts';
@@ -5,7 +6,6 @@ import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { connectedHere } from '../exchange/connected-users.ts';
-import { isStore, storeType } from '../exchange/exchange-resources.ts';
 import { loadModel } from '../exchange/load-model.ts';
 import { hasInternetServices } from '../windows/components.ts';
 import { runningJobs } from '../windows/computers.ts';

@@ -1,5 +1,6 @@
 import type { SimTime } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
+import type { FaultKinds } from './faults/fault-kinds.ts';
 
 /** A statement about the world that a level can ask for or wait for; evaluated by `predicates/`. */
 export type Predicate =
@@ -64,32 +65,7 @@ export interface Goal {
 }
 
 /** Kinds of fault that the engine can inject. */
-export type FaultKind =
-  | 'power'
-  | 'cable'
-  | 'nic'
-  | 'switch'
-  | 'hang'
-  | 'systemDisk'
-  | 'webHang'
-  | 'serviceCrash'
-  | 'serviceHang'
-  | 'disk'
-  | 'cut'
-  | 'gateway'
-  | 'sick'
-  | 'crash'
-  | 'hangs'
-  | 'monitorCrash'
-  | 'duplicateAddress'
-  | 'duplicateName'
-  | 'dns'
-  | 'passwordChanged'
-  | 'logDriveFull'
-  | 'replay'
-  | 'quorumFull'
-  | 'quorumLogCorrupt'
-  | 'quorumLogMissing';
+export type FaultKind = keyof FaultKinds & string;
 
 /** What a fault hits. `ownerOfEvs` and `ownerOfGroup` are resolved when it strikes. */
 export type FaultTarget =

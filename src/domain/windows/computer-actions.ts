@@ -1,7 +1,6 @@
 import type { NodeId } from '../core/ids.ts';
 import type { Effect, MachineSpec } from '../core/machine-spec.ts';
 import type { Tx } from '../core/tx.ts';
-import { computerOn } from '../hardware/devices.ts';
 import { linkMachine } from '../hardware/link-machine.ts';
 import { disturbLoop } from '../hardware/loop-disturbance.ts';
 import { powerMachine } from '../hardware/power-machine.ts';
@@ -14,7 +13,7 @@ import {
   powerFacts,
 } from './computer-facts.ts';
 import { computerMachine } from './computer-machine.ts';
-import { nicsOf } from './computers.ts';
+import { computerOn, nicsOf } from './computers.ts';
 import { failJobsOf } from './failed-jobs.ts';
 import { addressConflict } from './network.ts';
 import { tellLink } from './team-building.ts';

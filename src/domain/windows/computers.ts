@@ -1,5 +1,5 @@
 import { chartPath } from '../core/charts.ts';
-import type { NodeId } from '../core/ids.ts';
+import type { DeviceId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode, Job, JobKind, JobOf, Nic } from './world.ts';
@@ -37,4 +37,9 @@ export function runningJobs(world: World, node: ComputerNode): readonly Job[] {
 /** Long work of one kind on any computer, finished or not, the oldest first. */
 export function jobsOf<K extends JobKind>(world: World, kind: K): readonly JobOf<K>[] {
   return rows(world, 'job').filter((job): job is Job & JobOf<K> => job.jobKind === kind);
+}
+
+/** The Windows computer that runs on this device, if the device is a server. */
+export function computerOn(world: World, device: DeviceId): ComputerNode | undefined {
+  return rows(world, 'node').find((node) => node.device === device);
 }

@@ -1,9 +1,7 @@
-import { resourceState } from '../cluster/states.ts';
 import type { DiskId } from '../core/ids.ts';
 import { diskWithLetter, rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { Disk } from '../hardware/world.ts';
-import { diskResource } from './storage.ts';
 
 /** Where the folder lies in which the volume is mounted: `S:\Logs`; empty for one that is mounted nowhere (L-14). */
 export function mountPath(world: World, { volume }: Disk): string {
@@ -41,19 +39,4 @@ export function diskOfPath(world: World, path: string): Disk | undefined {
     return folder !== '' && wanted.startsWith(`${folder}\\`);
   });
   return mounted ?? diskWithLetter(world, path.slice(0, 1));
-}
-
-/** What keeps the cluster from offering the volume in its folder (L-15). */
-export type MountProblem = 'hostNotClustered' | 'otherGroup' | 'noDependency' | 'hostOffline';
-
-/** L-15: host and mounted disk are disks of the cluster, in one group, and the mounted one depends on its host. Null = in order, or not mounted. */
-export function mountProblem(world: World, disk: Disk): MountProblem | null {
-  const mount = disk.volume?.mountedAt;
-  const own = diskResource(world, disk.id);
-  if (mount === undefined || own === undefined) return null;
-  const host = diskResource(world, mount.disk);
-  if (host === undefined) return 'hostNotClustered';
-  if (host.group !== own.group) return 'otherGroup';
-  if (resourceState(world, host.id) !== 'Online') return 'hostOffline';
-  return own.dependsOn.includes(host.id) ? null : 'noDependency';
 }

@@ -1,6 +1,6 @@
 import type { SimTime } from '#kernel';
 import type { AccountId, DeviceId, JobId, NicId, NodeId, PortId, ResourceId } from '../core/ids.ts';
-import type { RoleHolder } from '../exchange/world.ts';
+import type { RoleHolder } from './directory-roles.ts';
 import type { IscsiInitiator } from './iscsi-world.ts';
 import type { DomainGroup, ExchangeDelegation, UserRight } from './principals.ts';
 import type { RegistryValue } from './registry-values.ts';

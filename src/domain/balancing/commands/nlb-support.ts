@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
-import { addressInUse } from '../../cluster/resources/health.ts';
 import { isValidAddress, isValidMask, sameSubnet } from '../../core/addresses.ts';
 import { type Refusal, refuseIf } from '../../core/checks.ts';
 import { nicId, portId } from '../../core/ids.ts';
 import { nodeNamed } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { addressInUse } from '../../windows/address-conflicts.ts';
 import { eachOnce } from '../../windows/commands/address-support.ts';
 import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
 import { nicsOf } from '../../windows/computers.ts';

@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { nlbHostNamed } from '../../balancing/hosts.ts';
 import { sameSubnet } from '../../core/addresses.ts';
+import { beginChart } from '../../core/chart-runner.ts';
 import { judge, must, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
 import type { DiskId, NodeId } from '../../core/ids.ts';
@@ -8,11 +9,10 @@ import type { Verdict } from '../../core/reasons.ts';
 import { diskWithLetter, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { beginChart } from '../../engine/chart-runner.ts';
 import type { Disk, Volume } from '../../hardware/world.ts';
+import { addressInUse } from '../../windows/address-conflicts.ts';
 import { goodNetbiosName, noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
-import type { AtDesk } from '../../windows/commands/directory-support.ts';
-import { deskField } from '../../windows/commands/directory-support.ts';
+import { type AtDesk, deskField } from '../../windows/commands/directory-support.ts';
 import { nicsOf } from '../../windows/computers.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { isValidAddress, networkAddress, reachesDirectory } from '../../windows/network.ts';
@@ -24,8 +24,9 @@ import {
   suitableQuorumDisks,
 } from '../analysis/analysis.ts';
 import { adoptNetworks, bringUp, diskResourceName, enrolNode, watchInterfaces } from '../cluster-building.ts';
+import { membershipSpec } from '../membership/membership-actions.ts';
+import { quorumSpec } from '../membership/quorum-actions.ts';
 import { quorumWithoutDisk } from '../membership/quorum-kind.ts';
-import { addressInUse } from '../resources/health.ts';
 import { addResource, type NewResource } from '../resources/resource-building.ts';
 import { resourceChart } from '../states.ts';
 import type { ClusterNetwork } from '../world.ts';
@@ -165,7 +166,7 @@ function buildCoreGroup(tx: Tx, node: NodeId, command: FieldsOf<CreateCluster>, 
   });
   const quorumResource = addResource(tx, { group, dependsOn: [], ...quorumParts(tx, command, disk) });
   tx.patchCluster({ quorumResource });
-  beginChart(tx, 'quorum', 'quorum', { owner: node });
+  beginChart(tx, 'quorum', quorumSpec, { owner: node });
   tx.ask(resourceChart(quorumResource), { type: 'MOUNTED' });
   bringUp(tx, group);
 }
@@ -220,7 +221,7 @@ export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string
   enrolNode(tx, node.id);
   adoptNetworks(tx, [node.name]);
   watchInterfaces(tx);
-  beginChart(tx, 'membership', 'membership', { members: [node.id] });
+  beginChart(tx, 'membership', membershipSpec, { members: [node.id] });
   buildCoreGroup(tx, node.id, command, disk);
   if (command.minimum !== true) buildDiskGroups(tx, node.id, command, disk?.id ?? null);
   tx.ask(`clussvc:${node.id}`, { type: 'CREATED' });

@@ -1,12 +1,13 @@
 import { z } from 'zod/mini';
+import { beginChart } from '../../core/chart-runner.ts';
 import { goodName, judge, must, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { GroupId, NodeId } from '../../core/ids.ts';
 import { groupNamed, nextSerial, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
-import { beginChart } from '../../engine/chart-runner.ts';
 import { theNode } from '../../windows/commands/computer-checks.ts';
 import { servingMembers } from '../connectivity.ts';
+import { groupSpec } from '../groups/group-actions.ts';
 import { newGroupPolicy } from '../groups/group-policy.ts';
 import { clusterAnswers, memberNode } from './cluster-checks.ts';
 
@@ -37,7 +38,7 @@ export function addGroup(
     antiAffinityClasses: [],
     failovers: [],
   });
-  beginChart(tx, `group:${id}`, 'group');
+  beginChart(tx, `group:${id}`, groupSpec);
   tx.emit('group.created', id, { group: name });
   return id;
 }

@@ -5,20 +5,18 @@ import type { ResourceId } from '../../core/ids.ts';
 import { refused, type Verdict } from '../../core/reasons.ts';
 import { evsNamed, resourceNamed, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { attendantOf, attendantType } from '../../exchange/exchange-resources.ts';
+import { attendantOf } from '../../exchange/exchange-resources.ts';
 import { buildVirtualServer } from '../../exchange/virtual-server-building.ts';
 import { theNode } from '../../windows/commands/computer-checks.ts';
-import type { AtDesk } from '../../windows/commands/directory-support.ts';
-import { deskField } from '../../windows/commands/directory-support.ts';
+import { type AtDesk, deskField } from '../../windows/commands/directory-support.ts';
 import { mustRunExchange } from '../../windows/commands/logon-support.ts';
 import { missingPart } from '../resources/completeness.ts';
-import type { ResourceParameterFields } from '../resources/parameter-fields.ts';
-import { parameterFields } from '../resources/parameter-fields.ts';
+import { parameterFields, type ResourceParameterFields } from '../resources/parameter-fields.ts';
 import { parameterRefusal, storedParameters } from '../resources/parameters.ts';
 import { addCheckpoint, checkpointRefusal } from '../resources/registry-checkpoints.ts';
 import { addResource } from '../resources/resource-building.ts';
 import { resourceTypeRules } from '../resources/resource-type-rules.ts';
-import { isOnlyOneThere } from '../resources/resource-types.ts';
+import { attendantType, isOnlyOneThere } from '../resources/resource-types.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
 import {
   clusterAnswers,

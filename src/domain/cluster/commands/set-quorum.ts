@@ -1,8 +1,9 @@
 import { z } from 'zod/mini';
+import { beginChart } from '../../core/chart-runner.ts';
 import { judge, must, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { beginChart } from '../../engine/chart-runner.ts';
 import { members } from '../members.ts';
+import { quorumSpec } from '../membership/quorum-actions.ts';
 import { kindOfQuorum } from '../membership/quorum-kind.ts';
 import { withoutQuorum } from '../resources/core-resources.ts';
 import { setCopiesLost } from '../resources/registry-checkpoints.ts';
@@ -55,7 +56,7 @@ export const setQuorum: CommandSpec<SetQuorum> = {
     if (!changes) return;
     if (withoutQuorum(tx.world)) setCopiesLost(tx, true); // the old quorum cannot be read
     tx.setChart('quorum', null);
-    beginChart(tx, 'quorum', 'quorum', { owner });
+    beginChart(tx, 'quorum', quorumSpec, { owner });
     tx.emit('quorum.changed', row.id, { resource: row.name, node: tx.get('node', owner).name });
   },
 };

@@ -4,7 +4,6 @@ import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { skewParams } from '../../windows/clock.ts';
-import { clockBarsJoin } from '../../windows/clock-changes.ts';
 import { isRunning } from '../../windows/computers.ts';
 import { reachesDirectory, windowsAlive } from '../../windows/network.ts';
 import { missingServiceRights, serviceIsAdministrator } from '../../windows/security.ts';
@@ -20,6 +19,7 @@ import { onlineProblem } from '../resources/health.ts';
 import { resourcesOf } from '../resources/resources.ts';
 import { groupBusy, groupState, isActive, resourceChart, resourceState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
+import { clockBarsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
 import { quorumKind } from './quorum-kind.ts';
 

@@ -5,10 +5,11 @@ import type { World } from '../../core/world.ts';
 import { versionProblem } from '../../exchange/exchange-upgrade.ts';
 import { bindingConflicts } from '../../exchange/protocol-bindings.ts';
 import { isServiceDisabled } from '../../exchange/protocol-services.ts';
+import { addressInUse } from '../../windows/address-conflicts.ts';
 import { isSkewed } from '../../windows/clock.ts';
 import { isValidAddress, isValidMask, nicLinked, reachesDirectory } from '../../windows/network.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
-import { addressesOf, portsOfNic } from '../../windows/teams.ts';
+import { portsOfNic } from '../../windows/teams.ts';
 import { interfaceState, isCutOff, nicOn } from '../connectivity.ts';
 import { members } from '../members.ts';
 import { resourceChart, resourceState } from '../states.ts';
@@ -21,22 +22,6 @@ import { pollsOfType } from './resource-types.ts';
 /** Code of what is wrong with a resource on a node, or null. */
 type Problem = string | null;
 type Check = (world: World, resource: Resource, owner: NodeId) => Problem;
-
-/** Whether anything else on the network uses this address: another computer, the controller or another resource that is online (V-16). */
-export function addressInUse(world: World, address: string, exceptResource?: string): boolean {
-  return (
-    rows(world, 'nic').some((nic) => addressesOf(nic).includes(address)) ||
-    world.directory.controllerAddress === address ||
-    world.directory.gateway === address ||
-    world.surroundings.foreignAddresses.includes(address) ||
-    rows(world, 'resource').some(
-      (other) =>
-        other.id !== exceptResource &&
-        other.parameters.address === address &&
-        resourceState(world, other.id) === 'Online',
-    )
-  );
-}
 
 function addressProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const network =

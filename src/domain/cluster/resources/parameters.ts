@@ -4,12 +4,13 @@ import { allowed, type Verdict } from '../../core/reasons.ts';
 import { diskWithLetter, networkNamed, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { Disk } from '../../hardware/world.ts';
+import { addressInUse } from '../../windows/address-conflicts.ts';
 import { isValidAddress, isValidMask, networkAddress } from '../../windows/network.ts';
-import { diskAt, diskOfPath, mountProblem } from '../../windows/volumes.ts';
+import { diskAt, diskOfPath } from '../../windows/volumes.ts';
 import { networkNameOf } from '../network-names.ts';
 import { resourceState } from '../states.ts';
 import type { Resource, ResourceParameters, ResourceTypeName } from '../world.ts';
-import { addressInUse } from './health.ts';
+import { mountProblem } from './mount-points.ts';
 import type { ParameterQuestion, ResourceParameterFields } from './parameter-fields.ts';
 import { programChecks } from './program-checks.ts';
 

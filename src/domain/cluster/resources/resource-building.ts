@@ -1,10 +1,11 @@
+import { beginChart } from '../../core/chart-runner.ts';
 import type { GroupId, NodeId, ResourceId } from '../../core/ids.ts';
 import { nextSerial, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
-import { beginChart } from '../../engine/chart-runner.ts';
 import { members } from '../members.ts';
 import { resourceChart } from '../states.ts';
 import type { ResourceParameters, ResourceTypeName } from '../world.ts';
+import { resourceSpec } from './resource-actions.ts';
 
 /** What a new resource is told; the rest has the defaults of 2003. */
 export interface NewResource {
@@ -50,7 +51,7 @@ export function addResource(tx: Tx, input: NewResource): ResourceId {
     ownMonitor: false,
     replayMs: 0,
   });
-  beginChart(tx, resourceChart(id), 'resource');
+  beginChart(tx, resourceChart(id), resourceSpec);
   const group = tx.get('group', input.group);
   tx.emit('resource.created', id, {
     resource: input.name,

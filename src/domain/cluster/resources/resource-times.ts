@@ -1,7 +1,7 @@
 import { invariant } from '#kernel';
 import type { Tx } from '../../core/tx.ts';
-import { isStore } from '../../exchange/exchange-resources.ts';
 import type { Resource } from '../world.ts';
+import { isStore } from './resource-types.ts';
 
 /** A stream of the resource's own: what is done to one resource leaves the times of the others as they were. */
 const streamOf = (what: string, { resourceType, serial }: Resource): string =>

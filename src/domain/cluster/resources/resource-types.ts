@@ -1,7 +1,7 @@
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { members } from '../members.ts';
-import type { ResourceTypeName } from '../world.ts';
+import type { Resource, ResourceTypeName } from '../world.ts';
 import { resourceTypeNames, resourceTypeRules } from './resource-type-rules.ts';
 
 /** A resource type as the cluster database has it (C-5). */
@@ -77,4 +77,23 @@ function isOfExchange(name: string): boolean {
 function builtInDll(name: string): string {
   if (name === 'Microsoft Search Service Instance') return 'gathercl.dll';
   return isOfExchange(name) ? 'exres.dll' : 'clusres.dll';
+}
+
+/** The type of the System Attendant's resource. */
+export const attendantType = 'Microsoft Exchange System Attendant';
+
+/** The type of the Message Transfer Agent's resource. */
+export const mtaType = 'Microsoft Exchange Message Transfer Agent';
+
+/** Whether it is a System Attendant, with which a virtual server stands and falls (E-11, E-22). */
+export function isAttendant({ resourceType }: Resource): boolean {
+  return resourceType === attendantType;
+}
+
+/** The type of the Information Store's resource. */
+export const storeType = 'Microsoft Exchange Information Store';
+
+/** Whether it is an Information Store. */
+export function isStore({ resourceType }: Resource): boolean {
+  return resourceType === storeType;
 }

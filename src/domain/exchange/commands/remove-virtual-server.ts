@@ -6,6 +6,7 @@ import type { ReasonCode } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { closeAccount } from '../../run/settle-ledger.ts';
+import type { ServerRole } from '../../windows/directory-roles.ts';
 import { builtServers, ownsMta } from '../exchange-resources.ts';
 import { forgetRoles } from '../role-changes.ts';
 import {
@@ -15,7 +16,7 @@ import {
   successorsOf,
   usersOfPublicStore,
 } from '../server-roles.ts';
-import type { ExchangeVirtualServer, ServerRole } from '../world.ts';
+import type { ExchangeVirtualServer } from '../world.ts';
 import { attendantChecks, theServer } from './virtual-server-support.ts';
 
 /** By the System Attendant, as the menu has it (E-69). */

@@ -1,10 +1,11 @@
 import { clusterAnswers, knownResource, theResource } from '../../cluster/commands/cluster-checks.ts';
 import { firstNotOffline } from '../../cluster/resources/resource-removal.ts';
+import { isAttendant } from '../../cluster/resources/resource-types.ts';
 import { must, type Refusal, refuseIf } from '../../core/checks.ts';
 import { resourceNamed } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { reachesDirectory } from '../../windows/network.ts';
-import { evsOf, isAttendant } from '../exchange-resources.ts';
+import { evsOf } from '../exchange-resources.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
 
 /** The EVS that a System Attendant stands for; undefined for any other resource. */

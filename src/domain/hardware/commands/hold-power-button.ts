@@ -1,8 +1,8 @@
-import { judge, must, nameOnly, refuseIf } from '../../core/checks.ts';
+import { judge, must, nameOnly, type Refusal, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { deviceNamed } from '../../core/tables.ts';
-import { isDeviceOn } from '../devices.ts';
-import { knownButton } from './press-power-button.ts';
+import type { World } from '../../core/world.ts';
+import { hasButton, isDeviceOn } from '../devices.ts';
 
 /** Four seconds on the button: power off without saving. */
 export interface HoldPowerButton {
@@ -26,3 +26,12 @@ export const holdPowerButton: CommandSpec<HoldPowerButton> = {
   execute: (tx, { device: name }) =>
     tx.patch('device', must(deviceNamed(tx.world, name)).id, { switchedOn: false }),
 };
+
+/** The device exists and has a button. */
+export function knownButton(world: World, name: string): Refusal {
+  const device = deviceNamed(world, name);
+  return (
+    refuseIf(device === undefined, 'device.unknown', { device: name }) ??
+    refuseIf(device !== undefined && !hasButton(device), 'device.noButton', { device: name })
+  );
+}

@@ -1,57 +1,26 @@
 import type { World } from '../../core/world.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
-import { cableFault } from './cable-fault.ts';
-import { dnsFault, passwordChangedFault } from './directory-faults.ts';
-import { diskFault } from './disk-fault.ts';
+import { computerFaults } from './computer-faults.ts';
+import { directoryFaults } from './directory-faults.ts';
+import { diskFaults } from './disk-faults.ts';
 import type { FaultSpec } from './fault-spec.ts';
-import { hangFault } from './hang-fault.ts';
-import { cutFault, gatewayFault } from './network-faults.ts';
-import { nicFault } from './nic-fault.ts';
-import { powerFault } from './power-fault.ts';
-import { quorumFullFault, quorumLogCorruptFault, quorumLogMissingFault } from './quorum-faults.ts';
-import {
-  crashFault,
-  duplicateAddressFault,
-  duplicateNameFault,
-  hangsFault,
-  monitorCrashFault,
-  sickFault,
-} from './resource-faults.ts';
-import { serviceCrashFault } from './service-crash-fault.ts';
-import { serviceHangFault } from './service-hang-fault.ts';
-import { logDriveFullFault, replayFault } from './store-faults.ts';
-import { switchFault } from './switch-fault.ts';
-import { systemDiskFault } from './system-disk-fault.ts';
+import { hardwareFaults } from './hardware-faults.ts';
+import { networkFaults } from './network-faults.ts';
+import { quorumFaults } from './quorum-faults.ts';
+import { resourceFaults } from './resource-faults.ts';
+import { storeFaults } from './store-faults.ts';
 import { nameOfTarget } from './targets.ts';
-import { webHangFault } from './web-hang-fault.ts';
 
 /** All kinds of fault. */
 export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
-  power: powerFault,
-  cable: cableFault,
-  nic: nicFault,
-  switch: switchFault,
-  hang: hangFault,
-  systemDisk: systemDiskFault,
-  webHang: webHangFault,
-  serviceCrash: serviceCrashFault,
-  serviceHang: serviceHangFault,
-  disk: diskFault,
-  cut: cutFault,
-  gateway: gatewayFault,
-  sick: sickFault,
-  crash: crashFault,
-  hangs: hangsFault,
-  monitorCrash: monitorCrashFault,
-  duplicateAddress: duplicateAddressFault,
-  duplicateName: duplicateNameFault,
-  dns: dnsFault,
-  passwordChanged: passwordChangedFault,
-  logDriveFull: logDriveFullFault,
-  replay: replayFault,
-  quorumFull: quorumFullFault,
-  quorumLogCorrupt: quorumLogCorruptFault,
-  quorumLogMissing: quorumLogMissingFault,
+  ...hardwareFaults,
+  ...computerFaults,
+  ...diskFaults,
+  ...networkFaults,
+  ...resourceFaults,
+  ...directoryFaults,
+  ...storeFaults,
+  ...quorumFaults,
 };
 
 /** Name of what a fault of this kind would hit at this instant, or null when there is nothing that it can hit. */

@@ -1,15 +1,18 @@
 import { minutes } from '#kernel';
+import { members } from '../../cluster/members.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { networkNamed, nodeNamed } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import type { FaultSpec } from './fault-spec.ts';
+import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
 const subnetOf = (world: World, network: string): string => networkNamed(world, network)?.subnet ?? '';
 
 /** Frames between some nodes are lost on a network although every link stays up and outside hosts answer (W-9, W-14). */
-export const cutFault: FaultSpec = {
+const cutFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['network'],
+  targets: 'networks',
+  targetFields: (world) => ({ between: members(world).map(({ name }) => [name]) }),
   needs: ['between'],
   inject(tx, hit, target) {
     const sides = target.kind === 'network' ? (target.between ?? []) : [];
@@ -27,9 +30,10 @@ export const cutFault: FaultSpec = {
 };
 
 /** Hosts outside of the cluster answer nobody on a network: the echo test tells nothing (W-17, W-19). */
-export const gatewayFault: FaultSpec = {
+const gatewayFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['network'],
+  targets: 'networks',
   inject: (tx, hit) =>
     tx.setSurroundings({
       silentSubnets: [...tx.world.surroundings.silentSubnets, subnetOf(tx.world, hit)],
@@ -42,3 +46,13 @@ export const gatewayFault: FaultSpec = {
   },
   healed: (world, hit) => !world.surroundings.silentSubnets.includes(subnetOf(world, hit)),
 };
+
+declare module './fault-kinds.ts' {
+  interface FaultKinds {
+    readonly cut: true;
+    readonly gateway: true;
+  }
+}
+
+/** Network faults that leave every link up. */
+export const networkFaults = { cut: cutFault, gateway: gatewayFault } satisfies FaultGroup;

@@ -4,7 +4,7 @@ import { setCopiesLost } from '../../cluster/resources/registry-checkpoints.ts';
 import { isActive } from '../../cluster/states.ts';
 import type { QuorumLog } from '../../cluster/world.ts';
 import type { Tx } from '../../core/tx.ts';
-import type { FaultSpec } from './fault-spec.ts';
+import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
 function patchLog(tx: Tx, fields: Partial<QuorumLog>): void {
   const log = tx.world.cluster?.quorumLog;
@@ -12,9 +12,10 @@ function patchLog(tx: Tx, fields: Partial<QuorumLog>): void {
 }
 
 /** The quorum disk is full: the cluster runs on, changes of its database are refused, and it cannot form again. */
-export const quorumFullFault: FaultSpec = {
+const quorumFullFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['cluster'],
+  targets: 'cluster',
   inject(tx) {
     patchLog(tx, { diskFull: true });
     const owner = quorumOwner(tx.world);
@@ -33,6 +34,7 @@ function logFault(state: QuorumLog['state']): FaultSpec {
   };
   return {
     hits: ['cluster'],
+    targets: 'cluster',
     inject: (tx) => become(tx, state),
     heal: (tx) => become(tx, 'good'),
     healed: (world) => world.cluster?.quorumLog.state !== state,
@@ -40,6 +42,21 @@ function logFault(state: QuorumLog['state']): FaultSpec {
 }
 
 /** The quorum log cannot be read at the next start. */
-export const quorumLogCorruptFault = logFault('corrupt');
+const quorumLogCorruptFault = logFault('corrupt');
 /** The quorum log is gone at the next start. */
-export const quorumLogMissingFault = logFault('missing');
+const quorumLogMissingFault = logFault('missing');
+
+declare module './fault-kinds.ts' {
+  interface FaultKinds {
+    readonly quorumFull: true;
+    readonly quorumLogCorrupt: true;
+    readonly quorumLogMissing: true;
+  }
+}
+
+/** Quorum disk and quorum log faults. */
+export const quorumFaults = {
+  quorumFull: quorumFullFault,
+  quorumLogCorrupt: quorumLogCorruptFault,
+  quorumLogMissing: quorumLogMissingFault,
+} satisfies FaultGroup;

@@ -4,7 +4,7 @@ import type { Ailment, Resource } from '../../cluster/world.ts';
 import { nodeNamed, resourceNamed, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import type { FaultSpec } from './fault-spec.ts';
+import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 import { aComputer } from './targets.ts';
 
 /** Only what runs can fall ill. */
@@ -14,9 +14,10 @@ function fallIll(tx: Tx, name: string, ailment: Ailment): void {
     tx.patch('resource', resource.id, { ailment });
 }
 
-function ailing(kind: Ailment['kind']): Pick<FaultSpec, 'hits' | 'heal' | 'healed'> {
+function ailing(kind: Ailment['kind']): Pick<FaultSpec, 'hits' | 'targets' | 'heal' | 'healed'> {
   return {
     hits: ['resource'],
+    targets: 'resources',
     heal(tx, hit) {
       const resource = resourceNamed(tx.world, hit);
       if (resource?.ailment?.kind === kind) tx.patch('resource', resource.id, { ailment: null });
@@ -26,7 +27,7 @@ function ailing(kind: Ailment['kind']): Pick<FaultSpec, 'hits' | 'heal' | 'heale
 }
 
 /** The process runs, its health is bad; which poll sees it is said (R-34, R-38). */
-export const sickFault: FaultSpec = {
+const sickFault: FaultSpec = {
   ...ailing('sick'),
   inject: (tx, hit, target) =>
     fallIll(tx, hit, {
@@ -36,13 +37,13 @@ export const sickFault: FaultSpec = {
 };
 
 /** The process behind a resource ends (F-9, E-45). */
-export const crashFault: FaultSpec = {
+const crashFault: FaultSpec = {
   ...ailing('crashed'),
   inject: (tx, hit) => fallIll(tx, hit, { kind: 'crashed' }),
 };
 
 /** The process answers nothing (F-10, E-42). */
-export const hangsFault: FaultSpec = {
+const hangsFault: FaultSpec = {
   ...ailing('hung'),
   inject: (tx, hit) => fallIll(tx, hit, { kind: 'hung', since: tx.world.now }),
 };
@@ -60,8 +61,9 @@ function sharedResources(world: World, node: string): readonly Resource[] {
 }
 
 /** The Resource Monitor of a node ends; its resources fail and are restarted (R-54, F-33). */
-export const monitorCrashFault: FaultSpec = {
+const monitorCrashFault: FaultSpec = {
   hits: aComputer,
+  targets: 'computers',
   inject(tx, hit) {
     const node = nodeNamed(tx.world, hit);
     if (node === undefined || !isActive(tx.world, node.id)) return;
@@ -75,9 +77,11 @@ export const monitorCrashFault: FaultSpec = {
 };
 
 /** Another machine on the network uses the address of an IP Address resource (F-21). */
-export const duplicateAddressFault: FaultSpec = {
+const duplicateAddressFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['resource'],
+  targets: 'resources',
+  resourceType: 'IP Address',
   inject: (tx, hit) =>
     tx.setSurroundings({
       foreignAddresses: [...tx.world.surroundings.foreignAddresses, addressOf(tx.world, hit)],
@@ -91,9 +95,11 @@ export const duplicateAddressFault: FaultSpec = {
 };
 
 /** Another machine on the network uses the name of a Network Name resource (F-22). */
-export const duplicateNameFault: FaultSpec = {
+const duplicateNameFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['resource'],
+  targets: 'resources',
+  resourceType: 'Network Name',
   inject: (tx, hit) =>
     tx.setSurroundings({
       foreignNames: [...tx.world.surroundings.foreignNames, networkNameOf(tx.world, hit)],
@@ -110,3 +116,24 @@ const addressOf = (world: World, name: string): string =>
   resourceNamed(world, name)?.parameters.address ?? '';
 const networkNameOf = (world: World, name: string): string =>
   resourceNamed(world, name)?.parameters.networkName ?? '';
+
+declare module './fault-kinds.ts' {
+  interface FaultKinds {
+    readonly sick: true;
+    readonly crash: true;
+    readonly hangs: true;
+    readonly monitorCrash: true;
+    readonly duplicateAddress: true;
+    readonly duplicateName: true;
+  }
+}
+
+/** Cluster resource faults. */
+export const resourceFaults = {
+  sick: sickFault,
+  crash: crashFault,
+  hangs: hangsFault,
+  monitorCrash: monitorCrashFault,
+  duplicateAddress: duplicateAddressFault,
+  duplicateName: duplicateNameFault,
+} satisfies FaultGroup;

@@ -4,7 +4,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { storeOf } from '../../exchange/exchange-resources.ts';
 import type { ExchangeVirtualServer } from '../../exchange/world.ts';
-import type { FaultSpec } from './fault-spec.ts';
+import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
 function namesOf(world: World, evs: ExchangeVirtualServer): { evs: string; node: string } {
   const owner = world.entities.group[evs.group]?.owner;
@@ -12,9 +12,10 @@ function namesOf(world: World, evs: ExchangeVirtualServer): { evs: string; node:
 }
 
 /** A log drive is full: the databases of its storage group go offline, the store stays online, nothing fails over (F-19). */
-export const logDriveFullFault: FaultSpec = {
+const logDriveFullFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['evs'],
+  targets: 'virtualServers',
   inject(tx: Tx, hit: string) {
     const evs = evsNamed(tx.world, hit);
     if (evs === undefined) return;
@@ -36,8 +37,10 @@ export const logDriveFullFault: FaultSpec = {
 };
 
 /** Logs were never committed to the databases: the store's next start replays them (E-49). */
-export const replayFault: FaultSpec = {
+const replayFault: FaultSpec = {
   hits: ['evs'],
+  targets: 'virtualServers',
+  targetFields: () => ({ takesMs: 60_000 }),
   inject(tx, hit, target) {
     const evs = evsNamed(tx.world, hit);
     const store = evs === undefined ? undefined : storeOf(tx.world, evs);
@@ -54,3 +57,13 @@ export const replayFault: FaultSpec = {
     return evs === undefined || (storeOf(world, evs)?.replayMs ?? 0) === 0;
   },
 };
+
+declare module './fault-kinds.ts' {
+  interface FaultKinds {
+    readonly logDriveFull: true;
+    readonly replay: true;
+  }
+}
+
+/** Exchange store faults. */
+export const storeFaults = { logDriveFull: logDriveFullFault, replay: replayFault } satisfies FaultGroup;

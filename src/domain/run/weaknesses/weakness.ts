@@ -8,8 +8,8 @@ import type { InstallExchange } from '../../exchange/commands/install-exchange.t
 import type { SetServiceStartType } from '../../exchange/commands/set-service-start-type.ts';
 import type { ConnectCable } from '../../hardware/commands/connect-cable.ts';
 import type { DisconnectCable } from '../../hardware/commands/disconnect-cable.ts';
-import type { PressPowerButton } from '../../hardware/commands/press-power-button.ts';
 import type { InstallWindowsComponents } from '../../windows/commands/install-windows-components.ts';
+import type { PressPowerButton } from '../../windows/commands/press-power-button.ts';
 
 /** Kinds of weakness: nobody feels them until the next failure. `docs/weaknesses.md` says what each of them is. */
 export type WeaknessId =

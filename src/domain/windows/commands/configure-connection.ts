@@ -2,8 +2,9 @@ import { z } from 'zod/mini';
 import { isHostOf, isValidAddress, isValidMask, sameSubnet } from '../../core/addresses.ts';
 import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { addressHolder } from '../address-conflicts.ts';
 import type { BoundAddress } from '../world.ts';
-import { addressHolder, boundAddresses, eachOnce } from './address-support.ts';
+import { boundAddresses, eachOnce } from './address-support.ts';
 import { runningNode } from './computer-checks.ts';
 import { connectionOf, goodConnectionName } from './connection-names.ts';
 

@@ -5,8 +5,8 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
+import { addressHolder } from '../address-conflicts.ts';
 import { portalsOf } from '../iscsi.ts';
-import { addressHolder } from './address-support.ts';
 
 /** Address and mask of an iSCSI port of an array (T-18). */
 export interface SetPortalAddress {

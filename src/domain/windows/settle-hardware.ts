@@ -1,10 +1,11 @@
+import { deliverToChart } from '../core/chart-runner.ts';
 import { chartPath } from '../core/charts.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { deliverToChart } from '../engine/chart-runner.ts';
-import { isDeviceOn, portLink } from './devices.ts';
-import type { Port } from './world.ts';
+import { isDeviceOn, portLink } from '../hardware/devices.ts';
+import type { Port } from '../hardware/world.ts';
+import { linkSpec, powerSpec } from './computer-actions.ts';
 
 /** A chart that a new world needs, for the engine to begin. */
 export interface ChartToBegin {
@@ -42,10 +43,11 @@ export function settleHardware(tx: Tx): void {
   if (!tx.changed('device', 'port', 'cable')) return;
   for (const { id } of rows(tx.world, 'device')) {
     const known = chartPath(tx.world, `device:${id}`) === 'on';
-    if (known !== isDeviceOn(tx.world, id)) deliverToChart(tx, `device:${id}`, { type: 'SETTLE' });
+    if (known !== isDeviceOn(tx.world, id)) deliverToChart(tx, `device:${id}`, powerSpec, { type: 'SETTLE' });
   }
   for (const { id } of rows(tx.world, 'port').filter(isDataPort)) {
     const known = chartPath(tx.world, `port:${id}`) === 'up';
-    if (known !== (portLink(tx.world, id) === 'up')) deliverToChart(tx, `port:${id}`, { type: 'SETTLE' });
+    if (known !== (portLink(tx.world, id) === 'up'))
+      deliverToChart(tx, `port:${id}`, linkSpec, { type: 'SETTLE' });
   }
 }

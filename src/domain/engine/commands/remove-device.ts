@@ -2,13 +2,20 @@ import { judge, must, nameOnly, type Refusal, refuseIf } from '../../core/checks
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { deviceNamed, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import {
+  knownDevice,
+  restocked,
+  shelfOf,
+  switchedOff,
+  unplugged,
+} from '../../hardware/commands/shelf-support.ts';
+import { hasButton } from '../../hardware/devices.ts';
+import type { Device } from '../../hardware/world.ts';
 import { noJob } from '../../windows/commands/computer-checks.ts';
 import { notBeingFormatted } from '../../windows/commands/disk-support.ts';
+import { computerOn } from '../../windows/computers.ts';
 import { diskResource } from '../../windows/storage.ts';
-import { computerOn, hasButton } from '../devices.ts';
 import { dropDevice } from '../room-parts.ts';
-import type { Device } from '../world.ts';
-import { knownDevice, restocked, shelfOf, switchedOff, unplugged } from './shelf-support.ts';
 
 /** Back to the shelf. */
 export interface RemoveDevice {

@@ -2,10 +2,10 @@ import { z } from 'zod/mini';
 import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { knownNode, theNode } from '../../windows/commands/computer-checks.ts';
-import { diskNumbered, theDisk } from '../../windows/commands/disk-support.ts';
-import { storagePorts } from '../../windows/storage.ts';
-import { isDeviceOn } from '../devices.ts';
+import { isDeviceOn } from '../../hardware/devices.ts';
+import { storagePorts } from '../storage.ts';
+import { knownNode, theNode } from './computer-checks.ts';
+import { diskNumbered, theDisk } from './disk-support.ts';
 
 /** The servers to which an array shows a disk; null = all (T-17). */
 export interface SetLunMask {

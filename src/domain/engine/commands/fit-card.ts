@@ -4,8 +4,6 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { portId } from '../../core/ids.ts';
 import { deviceNamed } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { addPortOfCard, beginNewCharts } from '../room-parts.ts';
-import type { Device } from '../world.ts';
 import {
   canBeTaken,
   knownDevice,
@@ -14,7 +12,9 @@ import {
   shelfCard,
   shelfOf,
   switchedOff,
-} from './shelf-support.ts';
+} from '../../hardware/commands/shelf-support.ts';
+import type { Device } from '../../hardware/world.ts';
+import { addPortOfCard, beginNewCharts } from '../room-parts.ts';
 
 /** Slots are counted from 1. */
 export interface FitCard {

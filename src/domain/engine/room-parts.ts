@@ -1,52 +1,14 @@
-import { type DeviceId, deviceId, nicId, type PortId, portId } from '../core/ids.ts';
+import { beginChart } from '../core/chart-runner.ts';
+import { type DeviceId, nicId, type PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { beginChart } from '../engine/chart-runner.ts';
+import { addPort } from '../hardware/device-building.ts';
+import type { PartPort } from '../hardware/shelf.ts';
 import { addNic } from '../windows/fresh-windows.ts';
+import { hardwareCharts } from '../windows/settle-hardware.ts';
 import { dropConnection, splitTeam } from '../windows/team-building.ts';
 import { teamWith } from '../windows/teams.ts';
-import { hardwareCharts } from './settle-hardware.ts';
-import type { PartPort } from './shelf.ts';
-import type { Device } from './world.ts';
-
-type SharedWithDevice =
-  | ('name' | 'deviceKind' | 'model' | 'rack' | 'unit' | 'heightUnits')
-  | ('switchedOn' | 'uplink' | 'listing' | 'slots');
-
-/** A device as a level names it. */
-export interface DeviceSetup extends Pick<Device, SharedWithDevice> {
-  readonly ports: readonly PartPort[];
-}
-
-/** Puts a device with its sockets into its rack. */
-export function addDevice(tx: Tx, setup: DeviceSetup): DeviceId {
-  const id = deviceId(setup.name);
-  const ports: PortId[] = setup.ports.map((port) => portId(setup.name, port.name));
-  const { name, deviceKind, model, rack, unit, heightUnits, switchedOn, uplink, listing, slots } = setup;
-  tx.put('device', id, {
-    id,
-    name,
-    deviceKind,
-    model,
-    rack,
-    unit,
-    heightUnits,
-    ports,
-    switchedOn,
-    uplink,
-    broken: false,
-    ...(listing === undefined ? {} : { listing }),
-    ...(slots === undefined ? {} : { slots }),
-  });
-  for (const port of setup.ports) addPort(tx, id, port);
-  return id;
-}
-
-function addPort(tx: Tx, device: DeviceId, { name, ...part }: PartPort): PortId {
-  const id = portId(tx.get('device', device).name, name);
-  tx.put('port', id, { id, device, broken: false, ...part });
-  return id;
-}
+import { machineSpecOf } from './machine-specs.ts';
 
 /** A socket more on a device that is there already, with its connection where Windows finds a network adapter in it. */
 export function addPortOfCard(tx: Tx, device: DeviceId, port: PartPort): PortId {
@@ -60,38 +22,13 @@ export function addPortOfCard(tx: Tx, device: DeviceId, port: PartPort): PortId 
   return id;
 }
 
-/** A disk of an array: as it comes out of its box, or made a dynamic one elsewhere (L-31). */
-export function addDisk(
-  tx: Tx,
-  disk: {
-    readonly array: DeviceId;
-    readonly number: number;
-    readonly sizeMb: number;
-    readonly dynamic: boolean;
-    readonly gpt?: boolean;
-  },
-): void {
-  const { array, number, sizeMb, dynamic, gpt = false } = disk;
-  const id = `disk:${number}` as const;
-  tx.put('disk', id, {
-    id,
-    array,
-    number,
-    sizeMb,
-    initialised: dynamic || gpt,
-    ...(dynamic ? { dynamic } : {}),
-    ...(gpt ? { gpt } : {}),
-    volume: null,
-    broken: false,
-  });
-}
-
 /** Begins the charts of everything in the room that has none yet. */
 export function beginNewCharts(tx: Tx): void {
   for (const { id, machineName, input } of hardwareCharts(tx.world))
-    if (tx.world.charts[id] === undefined) beginChart(tx, id, machineName, input);
+    if (tx.world.charts[id] === undefined) beginChart(tx, id, machineSpecOf(machineName), input);
   for (const { id } of rows(tx.world, 'node'))
-    if (tx.world.charts[`clussvc:${id}`] === undefined) beginChart(tx, `clussvc:${id}`, 'clusterService');
+    if (tx.world.charts[`clussvc:${id}`] === undefined)
+      beginChart(tx, `clussvc:${id}`, machineSpecOf('clusterService'));
 }
 
 /** Takes a socket away for good, with the connection that Windows had on it. */

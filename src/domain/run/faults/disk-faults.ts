@@ -1,11 +1,12 @@
 import { minutes } from '#kernel';
 import { diskWithLetter } from '../../core/tables.ts';
-import type { FaultSpec } from './fault-spec.ts';
+import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
 /** A shared disk dies (F-16, F-17). */
-export const diskFault: FaultSpec = {
+const diskFault: FaultSpec = {
   visitMs: minutes(30),
   hits: ['disk'],
+  targets: 'disks',
   inject(tx, hit) {
     const disk = diskWithLetter(tx.world, hit);
     if (disk !== undefined) tx.patch('disk', disk.id, { broken: true });
@@ -16,3 +17,12 @@ export const diskFault: FaultSpec = {
   },
   healed: (world, hit) => diskWithLetter(world, hit)?.broken === false,
 };
+
+declare module './fault-kinds.ts' {
+  interface FaultKinds {
+    readonly disk: true;
+  }
+}
+
+/** Shared disk faults. */
+export const diskFaults = { disk: diskFault } satisfies FaultGroup;

@@ -1,8 +1,8 @@
 import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { knownNode, theNode } from '../../windows/commands/computer-checks.ts';
-import { computerState } from '../../windows/computers.ts';
-import { isDeviceOn } from '../devices.ts';
+import { isDeviceOn } from '../../hardware/devices.ts';
+import { computerState } from '../computers.ts';
+import { knownNode, theNode } from './computer-checks.ts';
 
 /** A new disk, empty, in place of the dead one. */
 export interface ReplaceSystemDisk {

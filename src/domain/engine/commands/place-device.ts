@@ -5,10 +5,17 @@ import type { DeviceId } from '../../core/ids.ts';
 import { deviceNamed, nodeNamed, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import {
+  canBeTaken,
+  listingWarnings,
+  restocked,
+  shelfDevice,
+  shelfOf,
+} from '../../hardware/commands/shelf-support.ts';
+import { addDevice, addDisk } from '../../hardware/device-building.ts';
 import { goodNetbiosName } from '../../windows/commands/computer-checks.ts';
 import { addComputer } from '../../windows/fresh-windows.ts';
-import { addDevice, addDisk, beginNewCharts } from '../room-parts.ts';
-import { canBeTaken, listingWarnings, restocked, shelfDevice, shelfOf } from './shelf-support.ts';
+import { beginNewCharts } from '../room-parts.ts';
 
 /** A device from the shelf into a rack, off and with nothing plugged in; `unit` is the lowest that it takes. */
 export interface PlaceDevice {

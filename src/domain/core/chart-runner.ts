@@ -1,13 +1,6 @@
 import { type ChartStep, invariant, pathOf, type QueuedEvent, startChart, stepChart } from '#kernel';
-import type { MachineSpec } from '../core/machine-spec.ts';
-import type { Tx } from '../core/tx.ts';
-import { machineSpecs } from './machine-specs.ts';
-
-function specOf(machine: string): MachineSpec {
-  const spec = machineSpecs[machine];
-  invariant(spec !== undefined, `no machine ${machine}`);
-  return spec;
-}
+import type { MachineSpec } from './machine-spec.ts';
+import type { Tx } from './tx.ts';
 
 /** Ms of a delay; null = it never ends. */
 function delayOf(tx: Tx, spec: MachineSpec, chartId: string, name: string): number | null {
@@ -36,16 +29,14 @@ function applyStep(tx: Tx, spec: MachineSpec, chartId: string, step: ChartStep, 
 }
 
 /** Brings a chart to life in its machine's initial state. */
-export function beginChart(tx: Tx, chartId: string, machine: string, input?: unknown): void {
-  const spec = specOf(machine);
+export function beginChart(tx: Tx, chartId: string, spec: MachineSpec, input?: unknown): void {
   applyStep(tx, spec, chartId, startChart(spec.machine, input), '');
 }
 
 /** Delivers an event to a chart, with the facts of this instant. An event that no state takes changes nothing. */
-export function deliverToChart(tx: Tx, chartId: string, event: QueuedEvent): void {
+export function deliverToChart(tx: Tx, chartId: string, spec: MachineSpec, event: QueuedEvent): void {
   const chart = tx.world.charts[chartId];
   if (chart === undefined) return;
-  const spec = specOf(chart.machine);
   const facts = spec.facts(tx.world, chartId);
   const step = stepChart(spec.machine, chart, { ...event, facts } as QueuedEvent);
   if (step.changed || step.effects.length > 0) applyStep(tx, spec, chartId, step, pathOf(chart.value));

@@ -2,10 +2,16 @@ import { z } from 'zod/mini';
 import { judge, must, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { deviceNamed } from '../../core/tables.ts';
+import {
+  knownDevice,
+  restocked,
+  shelfOf,
+  switchedOff,
+  unplugged,
+} from '../../hardware/commands/shelf-support.ts';
+import type { Device, FittedCard } from '../../hardware/world.ts';
 import { dropPort } from '../room-parts.ts';
-import type { Device, FittedCard } from '../world.ts';
 import { knownSlot } from './fit-card.ts';
-import { knownDevice, restocked, shelfOf, switchedOff, unplugged } from './shelf-support.ts';
 
 export interface RemoveCard {
   readonly type: 'removeCard';

@@ -1,7 +1,7 @@
 import { judge, must, nameOnly, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { backupsOf, newestRecoverySet } from '../backups.ts';
-import { noJob, runningNode, theNode } from './computer-checks.ts';
+import { backupsOf, newestRecoverySet } from '../../windows/backups.ts';
+import { noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
 
 /** The second half of a set for Automated System Recovery. */
 export interface WriteRecoveryFloppy {

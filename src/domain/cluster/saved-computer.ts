@@ -1,10 +1,10 @@
-import { quorumResource, serviceAccount } from '../cluster/members.ts';
-import { isActive } from '../cluster/states.ts';
 import { nicId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { nicsOf } from './computers.ts';
-import type { BackupContent, BackupKind, ComputerNode, SavedComputer } from './world.ts';
+import { nicsOf } from '../windows/computers.ts';
+import type { BackupContent, BackupKind, ComputerNode, SavedComputer } from '../windows/world.ts';
+import { quorumResource, serviceAccount } from './members.ts';
+import { isActive } from './states.ts';
 
 /** What a backup of the computer keeps: all that is on its own disk, nothing of shared disks. */
 export function savedComputer(world: World, node: ComputerNode): SavedComputer {

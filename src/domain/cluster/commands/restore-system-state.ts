@@ -1,14 +1,14 @@
 import { z } from 'zod/mini';
-import { isActive } from '../../cluster/states.ts';
 import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { backupNumbered, canReadMedia } from '../backups.ts';
-import { startJob } from '../jobs.ts';
+import { backupNumbered, canReadMedia } from '../../windows/backups.ts';
+import { noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import { startJob } from '../../windows/jobs.ts';
+import type { JobOf } from '../../windows/world.ts';
 import { putSavedComputer } from '../saved-computer.ts';
-import type { JobOf } from '../world.ts';
-import { noJob, runningNode, theNode } from './computer-checks.ts';
+import { isActive } from '../states.ts';
 
 /** From a running Windows: the number of the backup. */
 export interface RestoreSystemState {
@@ -27,7 +27,7 @@ function missingPart(world: World, { node: name, backup }: FieldsOf<RestoreSyste
   );
 }
 
-declare module '../world.ts' {
+declare module '../../windows/world.ts' {
   interface JobPayloads {
     restoreSystemState: FieldsOf<RestoreSystemState>;
   }

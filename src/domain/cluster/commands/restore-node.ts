@@ -3,12 +3,12 @@ import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { backupNumbered, canReadMedia } from '../backups.ts';
-import { startJob } from '../jobs.ts';
+import { backupNumbered, canReadMedia } from '../../windows/backups.ts';
+import { theNode } from '../../windows/commands/computer-checks.ts';
+import { atSetup } from '../../windows/commands/text-setup-support.ts';
+import { startJob } from '../../windows/jobs.ts';
+import type { JobOf } from '../../windows/world.ts';
 import { putSavedComputer } from '../saved-computer.ts';
-import type { JobOf } from '../world.ts';
-import { theNode } from './computer-checks.ts';
-import { atSetup } from './text-setup-support.ts';
 
 /** Automated System Recovery: the numbers of the backups whose floppy and whose medium go in. */
 export interface RestoreNode {
@@ -31,7 +31,7 @@ function missingPart(world: World, { node: name, floppy, media }: FieldsOf<Resto
   );
 }
 
-declare module '../world.ts' {
+declare module '../../windows/world.ts' {
   interface JobPayloads {
     restoreNode: FieldsOf<RestoreNode>;
   }

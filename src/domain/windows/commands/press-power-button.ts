@@ -2,23 +2,15 @@ import { judge, must, nameOnly, type Refusal, refuseIf } from '../../core/checks
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { deviceNamed } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { computerState, isRunning } from '../../windows/computers.ts';
-import { computerOn, hasButton, hasPower, isDeviceOn } from '../devices.ts';
-import type { Device } from '../world.ts';
+import { knownButton } from '../../hardware/commands/hold-power-button.ts';
+import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
+import type { Device } from '../../hardware/world.ts';
+import { computerOn, computerState, isRunning } from '../computers.ts';
 
 /** On when off; a running server begins an orderly shutdown. */
 export interface PressPowerButton {
   readonly type: 'pressPowerButton';
   readonly device: string;
-}
-
-/** The device exists and has a button. */
-export function knownButton(world: World, name: string): Refusal {
-  const device = deviceNamed(world, name);
-  return (
-    refuseIf(device === undefined, 'device.unknown', { device: name }) ??
-    refuseIf(device !== undefined && !hasButton(device), 'device.noButton', { device: name })
-  );
 }
 
 /** A short press reaches Windows only while Windows runs: not while it boots, shuts down or hangs. */

@@ -2,10 +2,10 @@ import { judge, must, nameOnly, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { nodeNamed } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { runningJobs } from '../computers.ts';
-import { failJob } from '../failed-jobs.ts';
-import type { Job } from '../world.ts';
-import { runningNode } from './computer-checks.ts';
+import { runningNode } from '../../windows/commands/computer-checks.ts';
+import { runningJobs } from '../../windows/computers.ts';
+import { failJob } from '../../windows/failed-jobs.ts';
+import type { Job } from '../../windows/world.ts';
 
 export interface CancelBackup {
   readonly type: 'cancelBackup';

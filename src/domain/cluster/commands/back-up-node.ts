@@ -1,15 +1,15 @@
 import { z } from 'zod/mini';
-import { isActive } from '../../cluster/states.ts';
 import { judge, refuseIf } from '../../core/checks.ts';
 import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { backupsOf, canWriteMedia, driveOfMedia, tape } from '../backups.ts';
-import { startJob } from '../jobs.ts';
+import { backupsOf, canWriteMedia, driveOfMedia, tape } from '../../windows/backups.ts';
+import { noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import { startJob } from '../../windows/jobs.ts';
+import type { BackupKind, JobOf } from '../../windows/world.ts';
 import { savedComputer, setContents } from '../saved-computer.ts';
-import type { BackupKind, JobOf } from '../world.ts';
-import { noJob, runningNode, theNode } from './computer-checks.ts';
+import { isActive } from '../states.ts';
 
 /** `media`: `Tape`, or the path of a file such as `C:\\Backup.bkf` (A-1, A-10). */
 export interface BackUpNode {
@@ -30,7 +30,7 @@ function warningsOf(world: World, { node, kind, media }: BackUpNode): readonly R
   ];
 }
 
-declare module '../world.ts' {
+declare module '../../windows/world.ts' {
   interface JobPayloads {
     backUpNode: FieldsOf<BackUpNode>;
   }

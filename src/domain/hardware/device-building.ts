@@ -1,0 +1,70 @@
+import { type DeviceId, deviceId, type PortId, portId } from '../core/ids.ts';
+import type { Tx } from '../core/tx.ts';
+import type { PartPort } from './shelf.ts';
+import type { Device } from './world.ts';
+
+type SharedWithDevice =
+  | ('name' | 'deviceKind' | 'model' | 'rack' | 'unit' | 'heightUnits')
+  | ('switchedOn' | 'uplink' | 'listing' | 'slots');
+
+/** A device as a level names it. */
+export interface DeviceSetup extends Pick<Device, SharedWithDevice> {
+  readonly ports: readonly PartPort[];
+}
+
+/** Puts a device with its sockets into its rack. */
+export function addDevice(tx: Tx, setup: DeviceSetup): DeviceId {
+  const id = deviceId(setup.name);
+  const ports: PortId[] = setup.ports.map((port) => portId(setup.name, port.name));
+  const { name, deviceKind, model, rack, unit, heightUnits, switchedOn, uplink, listing, slots } = setup;
+  tx.put('device', id, {
+    id,
+    name,
+    deviceKind,
+    model,
+    rack,
+    unit,
+    heightUnits,
+    ports,
+    switchedOn,
+    uplink,
+    broken: false,
+    ...(listing === undefined ? {} : { listing }),
+    ...(slots === undefined ? {} : { slots }),
+  });
+  for (const port of setup.ports) addPort(tx, id, port);
+  return id;
+}
+
+/** Creates the row for one port of a device. */
+export function addPort(tx: Tx, device: DeviceId, { name, ...part }: PartPort): PortId {
+  const id = portId(tx.get('device', device).name, name);
+  tx.put('port', id, { id, device, broken: false, ...part });
+  return id;
+}
+
+/** A disk of an array: as it comes out of its box, or made a dynamic one elsewhere (L-31). */
+export function addDisk(
+  tx: Tx,
+  disk: {
+    readonly array: DeviceId;
+    readonly number: number;
+    readonly sizeMb: number;
+    readonly dynamic: boolean;
+    readonly gpt?: boolean;
+  },
+): void {
+  const { array, number, sizeMb, dynamic, gpt = false } = disk;
+  const id = `disk:${number}` as const;
+  tx.put('disk', id, {
+    id,
+    array,
+    number,
+    sizeMb,
+    initialised: dynamic || gpt,
+    ...(dynamic ? { dynamic } : {}),
+    ...(gpt ? { gpt } : {}),
+    volume: null,
+    broken: false,
+  });
+}

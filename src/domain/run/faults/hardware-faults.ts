@@ -1,0 +1,100 @@
+import { minutes } from '#kernel';
+import { cableAt, deviceNamed, nodeNamed, portsOf } from '../../core/tables.ts';
+import type { Tx } from '../../core/tx.ts';
+import type { World } from '../../core/world.ts';
+import { hasPower } from '../../hardware/devices.ts';
+import type { Device } from '../../hardware/world.ts';
+import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import { aComputer } from './targets.ts';
+
+/** The device of a server, or any other. */
+function deviceHit(world: World, hit: string): Device | undefined {
+  const node = nodeNamed(world, hit);
+  return node === undefined ? deviceNamed(world, hit) : world.entities.device[node.device];
+}
+
+/** Somebody pulls every power cord of a server or another device (F-7): the machine dies at once and stays off until it is plugged in and switched on. */
+const powerFault: FaultSpec = {
+  hits: [...aComputer, 'device'],
+  targets: 'computers',
+  inject(tx: Tx, hit: string) {
+    const device = deviceHit(tx.world, hit);
+    if (device === undefined) return;
+    for (const port of portsOf(tx.world, device).filter((row) => row.portKind === 'inlet')) {
+      const cable = cableAt(tx.world, port.id);
+      if (cable === undefined) continue;
+      tx.remove('cable', cable.id);
+      tx.emit(
+        'cable.disconnected',
+        cable.id,
+        { from: cable.from, to: cable.to, cableKind: cable.cableKind },
+        'debug',
+      );
+    }
+  },
+  healed(world, hit) {
+    const device = deviceHit(world, hit);
+    return device !== undefined && hasPower(world, device.id);
+  },
+};
+
+/** A plug comes out of its port (F-1, F-3). */
+const cableFault: FaultSpec = {
+  hits: ['port'],
+  targets: 'cableEnds',
+  inject(tx, hit) {
+    const cable = cableAt(tx.world, hit);
+    if (cable === undefined) return;
+    tx.remove('cable', cable.id);
+    tx.emit(
+      'cable.disconnected',
+      cable.id,
+      { from: cable.from, to: cable.to, cableKind: cable.cableKind },
+      'debug',
+    );
+  },
+  healed: (world, hit) => cableAt(world, hit) !== undefined,
+};
+
+/** A port dies: the plug stays in, the link goes dark (F-3, F-4). */
+const nicFault: FaultSpec = {
+  visitMs: minutes(20),
+  hits: ['port'],
+  targets: 'connectedPorts',
+  inject: (tx, hit) => tx.patch('port', hit as `${string}/${string}`, { broken: true }),
+  heal: (tx, hit) => tx.patch('port', hit as `${string}/${string}`, { broken: false }),
+  healed: (world, hit) => world.entities.port[hit as `${string}/${string}`]?.broken === false,
+};
+
+/** A device dies as a whole: a switch, an array (F-5, F-18). */
+const switchFault: FaultSpec = {
+  visitMs: minutes(20),
+  hits: ['device'],
+  targets: 'infrastructure',
+  inject(tx, hit) {
+    const device = deviceNamed(tx.world, hit);
+    if (device !== undefined) tx.patch('device', device.id, { broken: true });
+  },
+  heal(tx, hit) {
+    const device = deviceNamed(tx.world, hit);
+    if (device !== undefined) tx.patch('device', device.id, { broken: false });
+  },
+  healed: (world, hit) => deviceNamed(world, hit)?.broken === false,
+};
+
+declare module './fault-kinds.ts' {
+  interface FaultKinds {
+    readonly power: true;
+    readonly cable: true;
+    readonly nic: true;
+    readonly switch: true;
+  }
+}
+
+/** Power, cable, port and device faults. */
+export const hardwareFaults = {
+  power: powerFault,
+  cable: cableFault,
+  nic: nicFault,
+  switch: switchFault,
+} satisfies FaultGroup;

@@ -1,0 +1,37 @@
+import { members } from '../../cluster/members.ts';
+import { rows } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import type { FaultTarget } from '../goal.ts';
+
+type TargetSet = (world: World) => readonly FaultTarget[];
+
+const computers: TargetSet = (world) => {
+  const nodes = members(world).length > 0 ? members(world) : rows(world, 'node');
+  return [...nodes.map(({ name }) => ({ kind: 'node', node: name }) as const), { kind: 'ownerOfEvs' }];
+};
+
+const connectedPorts: TargetSet = (world) =>
+  rows(world, 'port')
+    .filter(({ portKind }) => portKind === 'rj45' || portKind === 'fc' || portKind === 'inlet')
+    .filter(({ id }) => rows(world, 'cable').some(({ from, to }) => from === id || to === id))
+    .map(({ id }) => ({ kind: 'port', port: id }));
+
+/** The target sets that a fault spec can name. Faults are listed in this order, which seeded tests depend on. */
+export const targetSets = {
+  computers,
+  connectedPorts,
+  // A separate set, so that cable faults are listed after all port faults.
+  cableEnds: connectedPorts,
+  infrastructure: (world) =>
+    rows(world, 'device')
+      .filter(({ deviceKind }) => deviceKind !== 'server')
+      .map(({ name }) => ({ kind: 'device', device: name })),
+  disks: (world) =>
+    rows(world, 'disk')
+      .flatMap(({ volume }) => volume?.letter ?? [])
+      .map((letter) => ({ kind: 'disk', letter })),
+  resources: (world) => rows(world, 'resource').map(({ name }) => ({ kind: 'resource', resource: name })),
+  networks: (world) => rows(world, 'network').map(({ name }) => ({ kind: 'network', network: name })),
+  virtualServers: (world) => rows(world, 'evs').map(({ name }) => ({ kind: 'evs', evs: name })),
+  cluster: () => [{ kind: 'cluster' }],
+} satisfies Record<string, TargetSet>;
