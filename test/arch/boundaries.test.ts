@@ -42,7 +42,7 @@ function plantTree(name: string, files: Readonly<Record<string, string>>): strin
 }
 
 /** As many imports from a lower subject to a higher one as there may be; the number only goes down. */
-const MOST_UPWARD_IMPORTS = 56;
+const MOST_UPWARD_IMPORTS = 20;
 
 describe('boundaries', () => {
   it('are kept by the product', async () => {
