@@ -14,6 +14,7 @@ const look = (page: Page) =>
     const [bubble, users] = [boxOf('.coach-bubble'), boxOf('.top-values > :first-child')];
     return {
       what: document.querySelector('.coach-what')?.textContent ?? '',
+      why: document.querySelector('.coach-why')?.textContent ?? '',
       coversUsers:
         bubble !== undefined &&
         users !== undefined &&
@@ -30,7 +31,7 @@ const look = (page: Page) =>
 /** Presses what is outlined, and types what is to be typed, where it is outlined. */
 async function obey(page: Page, { what, marks }: Awaited<ReturnType<typeof look>>): Promise<void> {
   for (const { x, y } of marks) await page.mouse.click(x, y);
-  const [, value, inPlace] = /^Type (.+) into “.+”(, in place)?/.exec(what) ?? [];
+  const [, value, inPlace] = /^Type (.+) into “.+”(, replacing)?/.exec(what) ?? [];
   if (value === undefined) return;
   if (inPlace !== undefined) await page.keyboard.press('Control+a');
   await page.keyboard.type(value);
@@ -51,9 +52,11 @@ it('whoever does literally what the coach says, with the mouse, has a cluster of
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('H1');
 
   const said: string[] = [];
+  const reasons: string[] = [];
   // The first thing that is made in a cluster of two.
   while (!said.at(-1)?.startsWith('Type MSDTC')) {
     const seen = await look(page);
+    if (seen.what !== said.at(-1)) reasons.push(seen.why);
     said.push(seen.what);
     expect(seen.coversUsers, seen.what).toBe(false);
     const recent = said.slice(-PATIENCE);
@@ -61,6 +64,11 @@ it('whoever does literally what the coach says, with the mouse, has a cluster of
     await obey(page, seen);
     await page.waitForTimeout(LOOK_MS);
   }
+  // Setting one control can take two steps, such as opening a list and choosing from it.
+  expect(reasons.filter((why, index) => why === reasons[index - 1] && why === reasons[index - 2])).toEqual(
+    [],
+  );
+  expect(reasons).toContainEqual(expect.stringContaining('a second default gateway'));
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

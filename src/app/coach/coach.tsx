@@ -10,16 +10,16 @@ import { pointAtNext } from './point.ts';
 import { boxOf, type Pointer } from './pointer.ts';
 import './coach.css';
 
-/** So often the coach looks where things are: windows move, pages of wizards change. */
+/** The target is located repeatedly because windows move and wizard pages change. */
 const LOOK_EVERY_MS = 200;
-/** A window may take so long to come up before the coach says that he sees no way. */
+/** How long to wait for a window to open before showing a text-only instruction. */
 const PATIENCE_MS = 1500;
-/** So long a place blinks before "Show me" presses it. */
+/** How long the target blinks before "Show me" activates it. */
 const SHOW_MS = 700;
-/** Jumps to the control that is pointed at. No console and no browser needs it inside of the page. */
+/** Moves focus to the highlighted control. No console or browser uses this key within a page. */
 const JUMP_KEY = 'F9';
 
-/** Points at the next control in the real interface and says in two sentences what to do and why. */
+/** Highlights the next control to use, with an instruction and a reason. */
 export function Coach(props: {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
@@ -34,9 +34,9 @@ export function Coach(props: {
     const aimed = pointAtNext(game, room.current);
     if (aimed.element !== null) return focusOn(aimed.element);
     if (aimed.boxes.length === 0) return;
-    // There every place of the room is in reach of the keyboard.
+    // The wiring list makes every port and button accessible by keyboard.
     onView('wiring');
-    // The list comes up with the next picture.
+    // Wait for the list to render.
     setTimeout(() => {
       const { element } = pointAtNext(game, room.current);
       if (element !== null) focusOn(element);
@@ -52,11 +52,11 @@ export function Coach(props: {
       pointAtNext(game, room.current).perform?.();
     }, SHOW_MS);
   };
-  // What lies behind a modal question cannot be pressed: the coach comes along.
+  // Everything behind a modal dialog is inert, so the coach renders inside the dialog.
   const host = document.querySelector('dialog:modal') ?? document.querySelector('.play');
   if (host === null) return null;
   return createPortal(
-    // The attribute tells menus and lists that are open that this is no other place to which one has gone.
+    // The attribute stops open menus and lists from treating a click on the coach as an outside click.
     <div className="coach" data-showing={isShowing} data-react-aria-top-layer="true">
       {pointer.boxes.map((box, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the first place stays the first
@@ -123,7 +123,7 @@ function Bubble({ pointer, children }: { readonly pointer: Pointer; readonly chi
   );
 }
 
-/** The wall and the floor beside the racks are free; with a server's screen before them, what is above that. */
+/** Returns the corners of the rack room, or only the top corners while a panel covers the room. */
 function quietPlaces({ element, boxes }: Pointer, size: { readonly width: number; readonly height: number }) {
   const picture = document.querySelector('.room-canvas');
   if (picture === null || (element !== null && boxes.length > 0)) return [];
@@ -132,7 +132,7 @@ function quietPlaces({ element, boxes }: Pointer, size: { readonly width: number
   return isCovered ? corners.slice(2) : corners;
 }
 
-/** The pointer as it is now; the same object as long as nothing about it changes. */
+/** Returns the current guidance. Its identity is stable until its content changes. */
 function usePointer(game: Game, room: { readonly current: RoomHandle | null }): Pointer {
   const [pointer, setPointer] = useState(() => pointAtNext(game, room.current));
   useEffect(() => {
@@ -154,14 +154,16 @@ function usePointer(game: Game, room: { readonly current: RoomHandle | null }): 
   return pointer;
 }
 
-/** A live region that comes with its text is not read out: what he says first, and the key, are announced. */
+/**
+ * Announces the first instruction and the shortcut, because screen readers skip a live region's initial text.
+ */
 function useFirstWords({ what, why, boxes }: Pointer): void {
   const { t } = useTranslation('coach');
   const first = useRef(boxes.length === 0 ? [what, why] : [what, why, t('keyLeads', { key: JUMP_KEY })]);
   useEffect(() => announce(first.current.join(' ')), []);
 }
 
-/** A press on the bubble neither closes the menu that it speaks of nor takes the focus out of a field. */
+/** Prevents a click on the bubble from closing a menu or moving focus out of a field. */
 function useLightTouch(): void {
   useEffect(() => {
     const kinds = ['pointerdown', 'mousedown', 'touchstart'] as const;

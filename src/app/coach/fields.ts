@@ -2,10 +2,10 @@ import { t } from '#i18n';
 import type { Field } from './paths.ts';
 import { isUsable, type Pointer, pressed, textOf } from './pointer.ts';
 
-/** The next thing to set in a dialog; null when all that it shows is as it shall be. */
-export function pointAtField(dialog: HTMLElement, fields: readonly Field[], why: string): Pointer | null {
+/** Points at the next field to set, or returns null if every visible field is correct. */
+export function pointAtField(dialog: HTMLElement, fields: readonly Field[]): Pointer | null {
   for (const field of fields) {
-    const found = pointers[field.kind](dialog, field as never, why);
+    const found = pointers[field.kind](dialog, field as never);
     if (found !== null) return found;
   }
   return null;
@@ -14,37 +14,36 @@ export function pointAtField(dialog: HTMLElement, fields: readonly Field[], why:
 type Point<K extends Field['kind']> = (
   dialog: HTMLElement,
   field: Extract<Field, { kind: K }>,
-  why: string,
 ) => Pointer | null;
 
 const pointers: { readonly [K in Field['kind']]: Point<K> } = {
-  text(dialog, { label, value, page }, why) {
+  text(dialog, { label, value, page, why }) {
     if (page !== undefined && textOf(dialog.querySelector('.c-wizard-title')) !== page) return null;
     const input = partOf<HTMLInputElement>(dialog, label, 'input:not([readonly]), textarea');
     if (input === null || input.value === value) return null;
     return typed([input], { value, label, why });
   },
-  address(dialog, { label, value }, why) {
+  address(dialog, { label, value, why }) {
     const group = partOf(dialog, label, '.c-ip');
     const parts = [...(group?.querySelectorAll('input') ?? [])];
     if (parts.some((part) => part.disabled)) return null;
     if (parts.map((part) => part.value).join('.') === value) return null;
     return typed(parts, { value, label, why });
   },
-  choice(dialog, { label, value }, why) {
+  choice(dialog, { label, value, why }) {
     const button = partOf(dialog, label, '.c-select-button');
     if (button === null || textOf(button.querySelector('.c-select-value')) === value) return null;
     return pressed(button, why, withoutColon(label));
   },
-  radio(dialog, { label }, why) {
+  radio(dialog, { label, why }) {
     const option = labelled(dialog, '.c-radio', label);
     return option === null || isTicked(option) ? null : ticked(option, why, withoutColon(label));
   },
-  box(dialog, { label, isOn }, why) {
+  box(dialog, { label, isOn, why }) {
     const box = labelled(dialog, '.c-check', label);
     return box === null || isTicked(box) === isOn ? null : ticked(box, why, withoutColon(label));
   },
-  take(dialog, { value }, why) {
+  take(dialog, { value, why }) {
     const list = dialog.querySelector('.c-dual [role=listbox]');
     const line = [...(list?.querySelectorAll<HTMLElement>('[role=option]') ?? [])].find(
       (one) => textOf(one) === value,
@@ -54,7 +53,7 @@ const pointers: { readonly [K in Field['kind']]: Point<K> } = {
     const add = dialog.querySelector<HTMLElement>('.c-dual-buttons button');
     return add === null ? null : pressed(add, why);
   },
-  add(dialog, { label, value, button }, why) {
+  add(dialog, { label, value, button, why }) {
     const input = partOf<HTMLInputElement>(dialog, label, 'input');
     const lines = [...dialog.querySelectorAll('[role=option]')];
     if (input === null || lines.some((line) => textOf(line).includes(value))) return null;
@@ -62,7 +61,7 @@ const pointers: { readonly [K in Field['kind']]: Point<K> } = {
     const add = labelled(dialog, 'button', button);
     return add === null ? null : pressed(add, why);
   },
-  open(dialog, { line, button, value }, why) {
+  open(dialog, { line, button, value, why }) {
     const opener = labelled(dialog, 'button', button);
     if (opener === null || textOf(dialog).includes(value)) return null;
     const item = labelled(dialog, '[role=option]', line);
@@ -71,7 +70,7 @@ const pointers: { readonly [K in Field['kind']]: Point<K> } = {
   },
 };
 
-/** Text for one input, or for the four of an address, of which the first takes it all. */
+/** Asks the trainee to type a value into one input, or into the four inputs of an IP address. */
 function typed(
   inputs: readonly HTMLInputElement[],
   { value, label, why }: { readonly value: string; readonly label: string; readonly why: string },
@@ -79,7 +78,7 @@ function typed(
   const [first] = inputs;
   if (first === undefined) return null;
   const now = inputs.map((input) => input.value).join('.');
-  // Whoever is still typing need not clear anything.
+  // A partly typed value does not need to be replaced.
   const isBegun = value.startsWith(inputs.length > 1 ? now.replace(/\.+$/, '') : now);
   const parts = inputs.length > 1 ? value.split('.') : [value];
   return {
@@ -91,10 +90,10 @@ function typed(
   };
 }
 
-/** The colon after a label is no part of its name; that of a drive is. */
+/** Use for field labels only: the colon in a drive name is significant. */
 const withoutColon = (label: string): string => label.replace(/:$/, '');
 
-/** The control of the field that is called so. */
+/** Finds the control in the field with this label. */
 function partOf<E extends HTMLElement = HTMLElement>(
   dialog: HTMLElement,
   label: string,
@@ -110,7 +109,7 @@ function labelled(dialog: HTMLElement, selector: string, text: string): HTMLElem
   return all.find((one) => textOf(one) === text) ?? null;
 }
 
-/** The box is drawn by its label; what takes the focus and the press is inside. */
+/** Highlights the label of a check box or radio button, but targets the hidden input inside it. */
 function ticked(label: HTMLElement, why: string, name: string): Pointer {
   const input = label.querySelector('input');
   return { ...pressed(label, why, name), element: input, perform: () => input?.click() };
@@ -118,7 +117,7 @@ function ticked(label: HTMLElement, why: string, name: string): Pointer {
 
 const isTicked = (label: HTMLElement): boolean => label.querySelector('input')?.checked === true;
 
-/** Writes as a person does, so that the field hears of it. */
+/** Sets the value through the native setter so that React receives the change. */
 function write(input: HTMLInputElement, value: string): void {
   input.focus();
   const owner = input instanceof HTMLTextAreaElement ? HTMLTextAreaElement : HTMLInputElement;

@@ -12,16 +12,17 @@ import {
 import { namesNobody, type Session, withNames } from '#session';
 import { isThere } from './results.ts';
 
-/** What is to be done next: a command, to let time pass, or nothing since the run has ended. */
+/** The trainee's next action: submit a command, wait, or nothing because the run has ended. */
 export type NextStep =
   | { readonly kind: 'give'; readonly command: Command }
-  /** `isBusy`: work is under way that can be skipped. */
+  /** `isBusy` means that an operation is in progress and can be fast-forwarded. */
   | { readonly kind: 'wait'; readonly isBusy: boolean }
   | { readonly kind: 'ended' };
 
 /**
- * Worked out anew from the world each time, so that whoever does it otherwise is not corrected. The reference solution of
- * the level gives the order. What led to an objective that is met is past, and so is whatever is there already.
+ * Returns the first step of the reference solution that is still needed. It is derived from the current
+ * world, so the trainee can take a different approach. Steps are skipped if their objective is met or their
+ * result already exists.
  */
 export function nextStep(session: Session): NextStep {
   const { world } = session.frame();
@@ -40,16 +41,16 @@ export function nextStep(session: Session): NextStep {
     if (isThere(world, command, before)) continue;
     const fitting = fitted(world, command);
     if (session.query(fitting).ok) return { kind: 'give', command: fitting };
-    // What is refused now may be allowed when the work is done.
+    // A rejected command may become valid when the current operation finishes.
     if (isBusy) break;
   }
   return { kind: 'wait', isBusy };
 }
 
-/** A Cluster service that is about to join or to form the cluster. */
+/** States of a Cluster service that is about to join or form the cluster. */
 const onTheWay = ['starting', 'joining', 'arbitrating', 'forming'];
 
-/** Whether something is under way that ends by itself. */
+/** Whether a job, startup, shutdown or group transition is in progress. */
 function isWorking(world: World): boolean {
   const moves = (state: string) => state === 'starting' || state === 'shuttingDown';
   return (
@@ -61,14 +62,14 @@ function isWorking(world: World): boolean {
   );
 }
 
-/** The command with the sockets that are free and the names that the trainee's own way has led to. */
+/** Adapts a reference command to the free ports and the names that the trainee chose. */
 function fitted(world: World, command: Command): Command {
   if (command.type === 'connectCable') return withFreePorts(world, command);
   if (command.type === 'createResource') return withOwnNetwork(world, command);
   return command;
 }
 
-/** An address belongs to the network in which it lies, whatever the cluster calls that. */
+/** Selects the network by address, because the trainee may have named it differently. */
 function withOwnNetwork(world: World, command: CommandOf<'createResource'>): Command {
   const { address } = command.parameters as { readonly address?: string };
   const [first] = members(world);
@@ -81,7 +82,7 @@ function withOwnNetwork(world: World, command: CommandOf<'createResource'>): Com
   return { ...command, parameters: { ...command.parameters, network: network.name } };
 }
 
-/** Another socket of the same kind will do where the one of the solution is taken. */
+/** Substitutes a free port of the same kind if the solution's port is in use. */
 function withFreePorts(world: World, command: CommandOf<'connectCable'>): Command {
   const free = (wanted: PortId): PortId => {
     const port = world.entities.port[wanted];

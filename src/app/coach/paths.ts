@@ -3,27 +3,30 @@ import { accounts, nodeNamed, resourcesOf, rows, serviceAccount } from '#domain/
 import { t } from '#i18n';
 import type { ConsoleId } from '#levels';
 
-/** One thing to be set in a dialog, found by its label. What is set already is past. */
-export type Field =
+/** A control to set in a dialog, identified by its label. It is skipped if it already has the right value. */
+type Control =
   | {
       readonly kind: 'text';
       readonly label: string;
       readonly value: string;
-      /** Title of the wizard's page on which it is; a field of another page may be called the same. */
+      /** The wizard page title, for labels that appear on several pages. */
       readonly page?: string;
     }
   | { readonly kind: 'address'; readonly label: string; readonly value: string }
   | { readonly kind: 'choice'; readonly label: string; readonly value: string }
   | { readonly kind: 'radio'; readonly label: string }
   | { readonly kind: 'box'; readonly label: string; readonly isOn: boolean }
-  /** A line of a list that is to be taken over by the button beside it. */
+  /** An item to move from the left list to the right list. */
   | { readonly kind: 'take'; readonly value: string }
-  /** Text that a button takes into a list. */
+  /** Text to type and then add to a list with a button. */
   | { readonly kind: 'add'; readonly label: string; readonly value: string; readonly button: string }
-  /** A button that leads from a line of a list to a further dialog, until the one before it says the value. */
+  /** A list item whose button opens a child dialog. It is skipped once the parent dialog shows the value. */
   | { readonly kind: 'open'; readonly line: string; readonly button: string; readonly value: string };
 
-/** Folder of the Start menu in which a console lies. */
+/** A control and the reason for its value. */
+export type Field = Control & { readonly why: string };
+
+/** The Start menu folder of each console. */
 export const startFolders = {
   'cluster-administrator': 'administrativeTools',
   'disk-management': 'administrativeTools',
@@ -33,27 +36,31 @@ export const startFolders = {
   'exchange-setup': 'exchangeCd',
 } as const satisfies { readonly [C in ConsoleId]?: string };
 
-/** The way of a command through a server's windows, from the outside inwards. */
+/** The navigation steps that issue a command from a server's desktop. */
 export interface ConsolePath {
   readonly node: string;
   readonly console: keyof typeof startFolders;
-  /** Lines of trees and lists, each of which shows the next. */
+  /** The purpose of the command. */
+  readonly why: string;
+  /** Explanations to show when a dialog is confirmed, by dialog title. */
+  readonly notes?: Readonly<Record<string, string>>;
+  /** Tree and list items to select, in order. */
   readonly select?: readonly string[];
-  /** The menu of the menu bar, then what is chosen from it. */
+  /** The menu bar item, followed by the commands to choose. */
   readonly menu?: readonly string[];
-  /** Titles of the dialogs that belong to it. */
+  /** The titles of the dialogs that are expected along this path. */
   readonly dialogs: readonly string[];
   readonly fields?: readonly Field[];
-  /** A question on the way that is to be answered with Yes. */
+  /** A confirmation prompt to answer with Yes. */
   readonly question?: string;
 }
 
 type PathOf<T extends CommandType> = (command: CommandOf<T>, world: World) => ConsolePath;
 
-/** Cluster Administrator of the first member, or of the computer that is to become it. */
+/** Builds a path through Cluster Administrator on the first cluster node. */
 function clusterPath(
   world: World,
-  path: Pick<ConsolePath, 'select' | 'menu' | 'fields' | 'question'> & { title: string },
+  path: Pick<ConsolePath, 'why' | 'select' | 'menu' | 'fields' | 'question'> & { title: string },
 ) {
   const { title, ...rest } = path;
   const node = rows(world, 'node').find(({ clusterMember }) => clusterMember)?.name ?? '';
@@ -66,16 +73,22 @@ function clusterPath(
 }
 
 const file = (...items: readonly string[]) => [t('consoles-cluadmin:menu.file'), ...items];
-const text = (label: string, value: string) => ({ kind: 'text', label, value }) as const;
+const text = (label: string, value: string, why: string) => ({ kind: 'text', label, value, why }) as const;
 const name = (value: string, page: 'resource' | 'networkName') =>
   ({
-    ...text(t('consoles-cluadmin:field.name'), value),
+    ...text(
+      t('consoles-cluadmin:field.name'),
+      value,
+      t(page === 'resource' ? 'coach:field.resourceName' : 'coach:field.networkName'),
+    ),
     page: t(`consoles-cluadmin:newResource.page.${page}.title`),
   }) as const;
-const address = (label: string, value: string) => ({ kind: 'address', label, value }) as const;
-const choice = (label: string, value: string) => ({ kind: 'choice', label, value }) as const;
+const address = (label: string, value: string, why: string) =>
+  ({ kind: 'address', label, value, why }) as const;
+const choice = (label: string, value: string, why: string) =>
+  ({ kind: 'choice', label, value, why }) as const;
 
-/** The password that the service's account really has: the trainee may have chosen another one. */
+/** Looks up the account's actual password, which may differ from the solution's. */
 const passwordOf = (world: World, account: string): string =>
   accounts(world).find(({ name }) => name === account)?.password ?? '';
 
@@ -87,9 +100,12 @@ const typeKeys = {
   'Microsoft Exchange System Attendant': 'systemAttendant',
 } as const;
 
-/** What the list of types calls it. */
-const typeName = (type: string): string =>
-  type in typeKeys ? t(`consoles-cluadmin:resourceType.${typeKeys[type as keyof typeof typeKeys]}`) : type;
+function resourceTypeField(type: string): Field {
+  const label = t('consoles-cluadmin:field.resourceType');
+  if (!(type in typeKeys)) return choice(label, type, t('coach:resourceType.other'));
+  const key = typeKeys[type as keyof typeof typeKeys];
+  return choice(label, t(`consoles-cluadmin:resourceType.${key}`), t(`coach:resourceType.${key}`));
+}
 
 const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly Field[] => {
   const field = (key: 'address' | 'mask' | 'network' | 'dataDirectory') =>
@@ -98,15 +114,19 @@ const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly 
   const given = (key: string) => (typeof values[key] === 'string' ? String(values[key]) : null);
   const ip = given('address');
   return [
-    ...(ip === null ? [] : [address(field('address'), ip)]),
-    ...(given('mask') === null ? [] : [address(field('mask'), given('mask') ?? '')]),
-    ...(given('network') === null ? [] : [choice(field('network'), given('network') ?? '')]),
+    ...(ip === null ? [] : [address(field('address'), ip, t('coach:field.virtualAddress'))]),
+    ...(given('mask') === null ? [] : [address(field('mask'), given('mask') ?? '', t('coach:field.mask'))]),
+    ...(given('network') === null
+      ? []
+      : [choice(field('network'), given('network') ?? '', t('coach:field.network'))]),
     ...(given('networkName') === null ? [] : [name(given('networkName') ?? '', 'networkName')]),
-    ...(given('dataDirectory') === null ? [] : [text(field('dataDirectory'), given('dataDirectory') ?? '')]),
+    ...(given('dataDirectory') === null
+      ? []
+      : [text(field('dataDirectory'), given('dataDirectory') ?? '', t('coach:field.dataDirectory'))]),
   ];
 };
 
-/** Ways that are known control by control. A command without a row is named in words. */
+/** Commands without an entry get a text-only instruction. */
 const paths: { readonly [T in CommandType]?: PathOf<T> } = {
   configureConnection: ({ node, adapter, ...wanted }, world) => {
     const computer = nodeNamed(world, node);
@@ -118,9 +138,12 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
       t(`consoles-windows:network.tcpip.${key}`);
     const sheet = t('consoles-windows:network.properties.title', { name });
     const status = t('consoles-windows:network.state.title', { name });
+    const isPrivate = wanted.gateway === '' && wanted.dns.length === 0;
     return {
       node,
       console: 'network-connections',
+      why: t(isPrivate ? 'coach:task.privateNetwork' : 'coach:task.publicNetwork'),
+      notes: isPrivate ? { [t('consoles-windows:network.tcpip.title')]: t('coach:field.noGateway') } : {},
       select: [name],
       menu: [t('consoles-windows:common.file'), t('consoles-windows:network.menu.properties')],
       dialogs: [
@@ -130,16 +153,25 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
         t('consoles-windows:network.error.title'),
       ],
       fields: [
-        { kind: 'radio', label: t('consoles-windows:network.tcpip.fixed') },
-        address(of('address'), wanted.address),
-        address(of('mask'), wanted.mask),
-        ...(wanted.gateway === '' ? [] : [address(of('gateway'), wanted.gateway)]),
-        ...wanted.dns.slice(0, 1).map((server) => address(of('preferred'), server)),
+        {
+          kind: 'radio',
+          label: t('consoles-windows:network.tcpip.fixed'),
+          why: t('coach:field.staticAddress'),
+        },
+        address(
+          of('address'),
+          wanted.address,
+          t(isPrivate ? 'coach:field.privateAddress' : 'coach:field.publicAddress'),
+        ),
+        address(of('mask'), wanted.mask, t('coach:field.mask')),
+        ...(wanted.gateway === '' ? [] : [address(of('gateway'), wanted.gateway, t('coach:field.gateway'))]),
+        ...wanted.dns.slice(0, 1).map((server) => address(of('preferred'), server, t('coach:field.dns'))),
         {
           kind: 'open',
           button: t('consoles-windows:network.properties.tcpipProperties'),
           line: t('consoles-windows:network.properties.item.tcpip'),
           value: wanted.address,
+          why: t('coach:field.tcpip'),
         },
       ],
     };
@@ -150,6 +182,7 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
     select: [t('consoles-windows:disk.number', { number: disk })],
     menu: [t('consoles-windows:common.action'), t('consoles-windows:disk.menu.initialise')],
     dialogs: [t('consoles-windows:disk.initialise.title')],
+    why: t('coach:task.initializeDisk'),
   }),
   formatVolume: ({ node, disk, letter, label }) => ({
     node,
@@ -157,9 +190,10 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
     select: [t('consoles-windows:disk.number', { number: disk })],
     menu: [t('consoles-windows:common.action'), t('consoles-windows:disk.menu.new.basic')],
     dialogs: [t('consoles-windows:disk.partitionWizard.title')],
+    why: t('coach:task.formatVolume'),
     fields: [
-      choice(t('consoles-windows:disk.place.letterLabel'), `${letter}:`),
-      text(t('consoles-windows:disk.partitionWizard.label'), label),
+      choice(t('consoles-windows:disk.place.letterLabel'), `${letter}:`, t('coach:field.letter')),
+      text(t('consoles-windows:disk.partitionWizard.label'), label, t('coach:field.volumeLabel')),
     ],
   }),
   createUser: ({ name, displayName, password }, world) => {
@@ -175,13 +209,14 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
         t('consoles-windows:users.menu.user'),
       ],
       dialogs: [t('consoles-windows:users.wizard.title')],
+      why: t('coach:task.createUser'),
       fields: [
-        text(of('fullName'), displayName),
-        text(of('logonName'), name),
-        text(of('password'), password),
-        text(of('confirm'), password),
-        { kind: 'box', label: of('mustChange'), isOn: false },
-        { kind: 'box', label: of('neverExpires'), isOn: true },
+        text(of('fullName'), displayName, t('coach:field.fullName')),
+        text(of('logonName'), name, t('coach:field.logonName')),
+        text(of('password'), password, t('coach:field.password')),
+        text(of('confirm'), password, t('coach:field.confirm')),
+        { kind: 'box', label: of('mustChange'), isOn: false, why: t('coach:field.mustChange') },
+        { kind: 'box', label: of('neverExpires'), isOn: true, why: t('coach:field.neverExpires') },
       ],
     };
   },
@@ -189,17 +224,27 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
     node,
     console: 'cluster-administrator',
     dialogs: [t('consoles-cluadmin:openConnection.title'), t('consoles-cluadmin:newCluster.title')],
+    why: t('coach:task.createCluster'),
     fields: [
-      choice(t('consoles-cluadmin:openConnection.action'), t('consoles-cluadmin:openConnection.create')),
-      text(t('consoles-cluadmin:field.clusterName'), cluster),
-      address(t('consoles-cluadmin:field.ipAddress'), ip),
-      text(t('consoles-cluadmin:field.userName'), account),
-      text(t('consoles-cluadmin:field.password'), passwordOf(world, account)),
+      choice(
+        t('consoles-cluadmin:openConnection.action'),
+        t('consoles-cluadmin:openConnection.create'),
+        t('coach:task.createCluster'),
+      ),
+      text(t('consoles-cluadmin:field.clusterName'), cluster, t('coach:field.clusterName')),
+      address(t('consoles-cluadmin:field.ipAddress'), ip, t('coach:field.clusterAddress')),
+      text(t('consoles-cluadmin:field.userName'), account, t('coach:field.serviceAccount')),
+      text(
+        t('consoles-cluadmin:field.password'),
+        passwordOf(world, account),
+        t('coach:field.servicePassword'),
+      ),
     ],
   }),
   addNode: ({ node }, world) =>
     clusterPath(world, {
       title: t('consoles-cluadmin:addNodes.title'),
+      why: t('coach:task.addNode'),
       select: [world.cluster?.name ?? ''],
       menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newNode')),
       fields: [
@@ -208,26 +253,35 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
           label: t('consoles-cluadmin:field.computerName'),
           value: node,
           button: t('consoles-cluadmin:button.add'),
+          why: t('coach:field.computerName'),
         },
-        text(t('consoles-cluadmin:field.password'), serviceAccount(world)?.password ?? ''),
+        text(
+          t('consoles-cluadmin:field.password'),
+          serviceAccount(world)?.password ?? '',
+          t('coach:field.servicePassword'),
+        ),
       ],
     }),
   createGroup: ({ group }, world) =>
     clusterPath(world, {
       title: t('consoles-cluadmin:newGroup.title'),
+      why: t('coach:task.createGroup'),
       select: [t('consoles-cluadmin:folder.groups')],
       menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newGroup')),
-      fields: [text(t('consoles-cluadmin:field.name'), group)],
+      fields: [text(t('consoles-cluadmin:field.name'), group, t('coach:field.groupName'))],
     }),
   createResource: (command, world) =>
     clusterPath(world, {
       title: t('consoles-cluadmin:newResource.title'),
+      why: t('coach:task.createResource'),
       select: [command.group],
       menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newResource')),
       fields: [
         name(command.resource, 'resource'),
-        choice(t('consoles-cluadmin:field.resourceType'), typeName(command.resourceType)),
-        ...command.dependsOn.map((value) => ({ kind: 'take', value }) as const),
+        resourceTypeField(command.resourceType),
+        ...command.dependsOn.map(
+          (value) => ({ kind: 'take', value, why: t('coach:field.dependency', { name: value }) }) as const,
+        ),
         ...parameterFields(command),
       ],
     }),
@@ -235,6 +289,7 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
     clusterPath(world, {
       title: '',
       question: t('consoles-cluadmin:question.changeGroup', { name: resource, others: group }),
+      why: t('coach:task.changeResourceGroup'),
       select: [t('consoles-cluadmin:folder.resources'), resource],
       menu: file(t('consoles-cluadmin:menu.changeGroup'), group),
     }),
@@ -245,6 +300,7 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
     return clusterPath(world, {
       title: '',
       select: [group?.name ?? '', resource],
+      why: t('coach:task.onlineResource'),
       menu: file(t('consoles-cluadmin:menu.bringOnline')),
     });
   },
@@ -252,27 +308,31 @@ const paths: { readonly [T in CommandType]?: PathOf<T> } = {
     clusterPath(world, {
       title: '',
       select: [group],
+      why: t('coach:task.onlineGroup'),
       menu: file(t('consoles-cluadmin:menu.bringOnline')),
     }),
   installExchange: ({ node }) => ({
     node,
     console: 'exchange-setup',
+    why: t('coach:console.exchange-setup'),
     dialogs: [t('consoles-exchange:setup.title')],
-    fields: [{ kind: 'radio', label: t('consoles-exchange:setup.agree') }],
+    fields: [{ kind: 'radio', label: t('consoles-exchange:setup.agree'), why: t('coach:field.license') }],
   }),
   installWindowsComponents: ({ node, components }) => ({
     node,
     console: 'windows-components',
+    why: t('coach:console.windows-components'),
     dialogs: [t('consoles-windows:components.title')],
     fields: components.map((component) => ({
       kind: 'box',
       label: t(`events:value.windowsComponent.${component}`),
+      why: t('coach:field.component', { name: t(`events:value.windowsComponent.${component}`) }),
       isOn: true,
     })),
   }),
 };
 
-/** The way of a command, if it is known. */
+/** Returns the navigation steps for a command, or null if none are defined. */
 export function pathOf(world: World, command: CommandOf<CommandType>): ConsolePath | null {
   const path = paths[command.type] as PathOf<CommandType> | undefined;
   return path?.(command as never, world) ?? null;

@@ -11,10 +11,9 @@ interface Size {
   readonly height: number;
 }
 
-/** Between the bubble and what it speaks of, or the edge of the window. */
+/** The margin between the bubble and its target or the viewport edge. */
 const GAP = 12;
 
-/** The smallest box around others. */
 export function boxAround(boxes: readonly Box[]): Box {
   const left = Math.min(...boxes.map((box) => box.left));
   const top = Math.min(...boxes.map((box) => box.top));
@@ -23,14 +22,14 @@ export function boxAround(boxes: readonly Box[]): Box {
   return { left, top, width: right - left, height: bottom - top };
 }
 
-/** By how many square pixels two boxes lie over each other. */
+/** The area of the intersection, in square pixels. */
 export function overlap(a: Box, b: Box): number {
   const width = Math.min(a.left + a.width, b.left + b.width) - Math.max(a.left, b.left);
   const height = Math.min(a.top + a.height, b.top + b.height) - Math.max(a.top, b.top);
   return width > 0 && height > 0 ? width * height : 0;
 }
 
-/** The corners of a box, those at its foot first. */
+/** Bubble positions in the four corners of a box, bottom corners first. */
 export function cornersOf(box: Box, bubble: Size): readonly Box[] {
   const [left, right] = [box.left + GAP, box.left + box.width - bubble.width - GAP];
   const [top, foot] = [box.top + GAP, box.top + box.height - bubble.height - GAP];
@@ -43,8 +42,8 @@ export function cornersOf(box: Box, bubble: Size): readonly Box[] {
 }
 
 /**
- * Where the bubble lies: in one of the `quiet` places, or beside what it points at. It covers neither that nor, as far as
- * there is room, the window in which it stands. `needed` is in order: the first must stay free above all.
+ * Places the bubble in a preferred position or next to its target. `keepClear` lists the areas to leave
+ * uncovered, most important first.
  */
 export function placeBubble(needed: readonly Box[], quiet: readonly Box[], bubble: Size, view: Size): Box {
   const [target] = needed;

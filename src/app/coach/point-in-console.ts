@@ -4,46 +4,49 @@ import { pointAtField } from './fields.ts';
 import { type ConsolePath, pathOf, startFolders } from './paths.ts';
 import { boxOf, findNamed, isUsable, type Pointer, pressed, selectLine, silent, textOf } from './pointer.ts';
 
-/** The next control on the way of a command through the windows of its server; null when the way is not known. */
+/** Points at the next console control for a command, or returns null if it cannot be found. */
 export function pointInConsole(world: World, command: Command): Pointer | null {
   const path = pathOf(world, command);
   if (path === null) return null;
-  const why = t(`coach:why.${command.type}` as 'coach:why.createCluster');
-  const option = inOpenList(path, why);
+  const option = inOpenList(path);
   if (option !== null) return option;
   const desktop = document.querySelector<HTMLElement>(`.c-desktop[aria-label="${path.node}"]`);
   const menu = [...document.querySelectorAll<HTMLElement>('.c-popover [role=menu]')].find(isUsable);
   if (desktop !== null && menu !== undefined && desktop.closest('[inert]') !== null)
-    return inContextMenu(desktop, menu, path, why);
-  if (desktop === null || !isUsable(desktop)) return wayToScreen(path.node, why);
+    return inContextMenu(desktop, menu, path);
+  if (desktop === null || !isUsable(desktop)) return wayToScreen(path.node);
   const title = t(`consoles-cluadmin:desktop.console.${path.console}`);
   const windows = [...desktop.querySelectorAll<HTMLElement>('.c-window')];
   const window = windows.find((one) => textOf(one.querySelector('.c-titlebar-text')).includes(title));
-  if (window === undefined) return inMenus(desktop, startOf(path, title), why);
+  if (window === undefined) return inMenus(desktop, startOf(path, title), t(`coach:console.${path.console}`));
   const task = [...desktop.querySelectorAll<HTMLElement>('.c-taskbar-button')].find((one) =>
     textOf(one).includes(title),
   );
   const isBehind = !isUsable(window) || windows.some((one) => one !== window && isAbove(one, window));
-  // A press on the button of the active window would put it away.
-  if (isBehind && task?.getAttribute('aria-pressed') === 'false') return pressed(task, why);
-  return inDialog(window, path, why) ?? inWindow(window, path, why);
+  // Clicking the taskbar button of the active window would minimize it.
+  if (isBehind && task?.getAttribute('aria-pressed') === 'false')
+    return pressed(task, t('coach:navigation.activate', { title }));
+  return inDialog(window, path) ?? inWindow(window, path);
 }
 
-/** A drop-down list that is open makes everything else inert. */
-function inOpenList({ fields = [] }: ConsolePath, why: string): Pointer | null {
+/** An open drop-down list makes the rest of the page inert. */
+function inOpenList({ fields = [] }: ConsolePath): Pointer | null {
   const options = [...document.querySelectorAll<HTMLElement>('.c-drop-list [role=option]')].filter(isUsable);
-  const wanted = options.find((one) =>
-    fields.some((field) => field.kind === 'choice' && field.value === textOf(one)),
-  );
-  return wanted === undefined ? null : pressed(wanted, why);
+  for (const option of options) {
+    const field = fields.find((one) => one.kind === 'choice' && one.value === textOf(option));
+    if (field !== undefined) return pressed(option, field.why);
+  }
+  return null;
 }
 
-/** A context menu that is open makes everything else inert. That of another line, or without the entry, has to go. */
+/**
+ * An open context menu makes the page inert. It must be closed if it lacks the command or belongs to another
+ * item.
+ */
 function inContextMenu(
   desktop: HTMLElement,
   menu: HTMLElement,
-  { select = [], menu: entries = [] }: ConsolePath,
-  why: string,
+  { select = [], menu: entries = [], why }: ConsolePath,
 ): Pointer {
   const chosen = [...desktop.querySelectorAll<HTMLElement>('.c-window [aria-selected=true]')];
   const isOurs = chosen.some((line) => firstText(line) === select.at(-1));
@@ -59,16 +62,16 @@ function inContextMenu(
   );
 }
 
-/** The screen of the server, over the ways there that the page shows now. */
-function wayToScreen(node: string, why: string): Pointer | null {
+/** Points at whichever visible control opens the server's screen. */
+function wayToScreen(node: string): Pointer | null {
   const logon = document.querySelector<HTMLElement>('.kvm-logon');
   const button = logon?.querySelector<HTMLElement>('.c-dialog button[data-default], button[data-default]');
-  if (button && isUsable(button)) return pressed(button, why);
+  if (button && isUsable(button)) return pressed(button, t('coach:navigation.logon'));
   const screen =
     findNamed(document, '.kvm-servers button[aria-pressed=false]', node) ??
     findNamed(document, '.screens button[aria-pressed=false]', t('room:kvm.open', { node })) ??
     [...document.querySelectorAll<HTMLElement>('.tabs .tab:nth-child(3):not([aria-current])')].find(isUsable);
-  return screen ? pressed(screen, why) : null;
+  return screen ? pressed(screen, t('coach:navigation.screen', { node })) : null;
 }
 
 function startOf({ console }: ConsolePath, title: string): readonly string[] {
@@ -77,8 +80,8 @@ function startOf({ console }: ConsolePath, title: string): readonly string[] {
   return [t('ui:taskbar.start'), folder, entry];
 }
 
-/** What a window asks before anything else goes on: its dialog, or the wizard that fills it. */
-function inDialog(window: HTMLElement, path: ConsolePath, why: string): Pointer | null {
+/** Points into the window's topmost dialog or its wizard, if it has one. */
+function inDialog(window: HTMLElement, path: ConsolePath): Pointer | null {
   const dialogs = [...window.querySelectorAll<HTMLElement>('.c-dialog')].filter(isUsable);
   const dialog = dialogs.at(-1) ?? window.querySelector<HTMLElement>('.c-wizard-window');
   if (dialog === null) return null;
@@ -86,33 +89,40 @@ function inDialog(window: HTMLElement, path: ConsolePath, why: string): Pointer 
   const title = textOf(dialog.querySelector('.c-titlebar-text'));
   const isOurs = dialogs.length === 0 || path.dialogs.includes(title);
   const others = [...dialog.querySelectorAll<HTMLElement>('.c-dialog-buttons button')].filter(isUsable);
-  // Without a default button it only tells something, and has one to close it.
+  // A message box may have a single Close button and no default button.
   const main = answer ?? (others.length === 1 ? others[0] : undefined);
   if (path.question !== undefined && textOf(dialog).includes(path.question)) {
     const yes = others.find((one) => textOf(one) === t('ui:button.yes'));
-    return yes === undefined ? null : pressed(yes, why);
+    return yes === undefined ? null : pressed(yes, path.why);
   }
-  // Something else was begun here. What asks nothing is read and closed, the rest is left without harm.
+  // An unrelated dialog is open. Close it if it is a message, and cancel it otherwise.
   if (!isOurs && (others.length > 1 || answer === undefined)) {
     const leave = others.find((one) => one !== main && !isOff(one)) ?? main;
     if (leave === undefined) return null;
     return pressed(leave, t(leave === main ? 'coach:why.result' : 'coach:why.other'));
   }
-  const field = pointAtField(dialog, path.fields ?? [], why);
+  const field = pointAtField(dialog, path.fields ?? []);
   if (field !== null) return field;
   if (main === undefined) return null;
   if (isOff(main)) return dialog.querySelector('[role=progressbar]') === null ? null : silent('busy');
-  const isWarned = textOf(dialog).includes(t('consoles-cluadmin:analysis.result.warning'));
-  return pressed(main, isWarned ? t('coach:why.warned') : why);
+  return pressed(main, path.notes?.[title] ?? confirmationReason(dialog, title) ?? path.why);
+}
+
+/** Explains why a dialog or wizard page is ready to be confirmed. */
+function confirmationReason(dialog: HTMLElement, title: string): string | null {
+  if (textOf(dialog).includes(t('consoles-cluadmin:analysis.result.warning'))) return t('coach:why.warned');
+  const page = textOf(dialog.querySelector('.c-wizard-title'));
+  if (page !== '') return t('coach:navigation.page', { page });
+  return title === '' ? null : t('coach:navigation.confirm', { title });
 }
 
 const isOff = (button: HTMLElement): boolean =>
   button.hasAttribute('disabled') || button.getAttribute('aria-disabled') === 'true';
 
-/** The line that the command is about, then the menu. */
-function inWindow(window: HTMLElement, { select = [], menu = [] }: ConsolePath, why: string): Pointer | null {
+/** Points at the item to select, and then at the menu command. */
+function inWindow(window: HTMLElement, { select = [], menu = [], why }: ConsolePath): Pointer | null {
   const lines = [...window.querySelectorAll<HTMLElement>('[role=row], [role=option]')].filter(isUsable);
-  // The tree comes first: the list beside it may show the same folder.
+  // Prefer the tree, because the details pane can list the same folder.
   const isInTree = (line: HTMLElement) => line.closest('.c-tree') !== null;
   const found = select.map((name, index) => {
     const called = lines.filter((line) => firstText(line) === name);
@@ -121,25 +131,32 @@ function inWindow(window: HTMLElement, { select = [], menu = [] }: ConsolePath, 
   const deepest = found.findLastIndex((line) => line !== undefined);
   const line = found[deepest];
   if (line !== undefined && line.getAttribute('aria-selected') !== 'true')
-    return { ...pressed(line, why, select[deepest]), perform: () => selectLine(line) };
-  // A list may still be on its way.
+    return {
+      ...pressed(line, t('coach:navigation.select', { name: firstText(line) }), select[deepest]),
+      perform: () => selectLine(line),
+    };
+  // The list may not have rendered yet.
   return deepest === select.length - 1 ? inMenus(window, menu, why) : null;
 }
 
-/** The last entry on the way through a menu that is open, or where the menu begins: on a desktop or in one window of it. */
+/** Points at the deepest visible entry of a menu path. */
 function inMenus(root: HTMLElement, entries: readonly string[], why: string): Pointer | null {
   const [bar, ...inside] = entries;
+  const reasonFor = (menu: string): string => {
+    const item = entries[entries.lastIndexOf(menu) + 1];
+    return item === undefined ? why : t('coach:navigation.menu', { menu, item });
+  };
   const open = [...document.querySelectorAll<HTMLElement>('.c-popover [role^=menuitem]')].filter(isUsable);
   for (const name of inside.toReversed()) {
     const entry = open.find((one) => textOf(one.querySelector('.c-menu-label')) === name);
-    if (entry !== undefined) return isOff(entry) ? null : pressed(entry, why, name);
+    if (entry !== undefined) return isOff(entry) ? null : pressed(entry, reasonFor(name), name);
   }
   const all = [...root.querySelectorAll<HTMLElement>('.c-menubar-item, .c-start-button')].filter(isUsable);
   const start = all.find((one) => textOf(one) === bar);
-  return start === undefined ? null : pressed(start, why);
+  return start === undefined ? null : pressed(start, reasonFor(textOf(start)));
 }
 
-/** What a line is called: the text of its first cell that has one. */
+/** Returns the text of a row's first non-empty cell. */
 function firstText(line: HTMLElement): string {
   const own = line.querySelector('.c-tree-label, [role=rowheader], .c-option-label');
   if (own !== null) return textOf(own);

@@ -6,23 +6,24 @@ import { plugIn, pressPower } from '../rack-room/act.ts';
 import { portText } from '../rack-room/port-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { RoomPlace } from '../rack-room/room-place.ts';
+import { cableReason, powerOnReason } from './hardware-reasons.ts';
 import type { Box } from './place-bubble.ts';
 import { boxOf, findNamed, isUsable, type Pointer, pressed } from './pointer.ts';
 
-/** Half the side of the frame around a place in the room. */
+/** Half the side length of the highlight around a port or button. */
 const HALF = 12;
 
-/** What is looked at: the picture of the room, if there is one, with the page around it. */
+/** The session and the rack room canvas, which is null until it has loaded. */
 export interface Seen {
   readonly session: Session;
   readonly room: RoomHandle | null;
 }
 
-/** The way to a cable: in the wiring list if that is open, else in the picture of the room. */
+/** Points at the ports to connect: in the wiring list if it is open, and otherwise in the rack room. */
 export function pointAtCable(seen: Seen, command: CommandOf<'connectCable'>): Pointer | null {
-  const why = t(`coach:cable.${command.cableKind}`);
+  const why = cableReason(seen.session.frame().world, command);
   return (
-    inConnectDialog(command, why) ??
+    inConnectDialog(command) ??
     inWiringList(`tr[data-port="${command.from}"] button`, why) ??
     wayToRoom() ??
     inPicture(seen, [command.from, command.to], {
@@ -37,11 +38,10 @@ export function pointAtCable(seen: Seen, command: CommandOf<'connectCable'>): Po
   );
 }
 
-/** The way to a power button. */
 export function pointAtPower(seen: Seen, { device }: CommandOf<'pressPowerButton'>): Pointer | null {
-  const why = t('coach:why.pressPowerButton', { device });
   const row = rows(seen.session.frame().world, 'device').find(({ name }) => name === device);
   if (row === undefined) return null;
+  const why = powerOnReason(seen.session.frame().world, row);
   const name = t('room:wiring.pressNamed', { device });
   return (
     inWiringList(`button[aria-label="${name}"]`, why) ??
@@ -55,16 +55,17 @@ export function pointAtPower(seen: Seen, { device }: CommandOf<'pressPowerButton
   );
 }
 
-function inConnectDialog({ to }: CommandOf<'connectCable'>, why: string): Pointer | null {
+function inConnectDialog({ to }: CommandOf<'connectCable'>): Pointer | null {
   const list = document.querySelector<HTMLSelectElement>('dialog[open] .wiring-targets');
   if (list === null) return null;
   const device = to.slice(0, to.indexOf('/') + 1);
   const option = [...list.options].find(({ value }) => value === to);
   const plug = list.form?.querySelector<HTMLElement>('[type=submit]');
-  if (list.value.startsWith(device) || option === undefined) return plug ? pressed(plug, why) : null;
+  if (list.value.startsWith(device) || option === undefined)
+    return plug ? pressed(plug, t('coach:navigation.plugIn')) : null;
   return {
     what: t('coach:choose', { value: option.text }),
-    why,
+    why: t('coach:navigation.port'),
     boxes: [boxOf(list)],
     element: list,
     perform: () => {
@@ -80,7 +81,7 @@ function inWiringList(selector: string, why: string): Pointer | null {
   return button ? pressed(button, why) : null;
 }
 
-/** What covers the room has to go first. */
+/** Points at the control that closes whatever covers the rack room. */
 function wayToRoom(): Pointer | null {
   const why = t('coach:why.room');
   const tab = document.querySelector('.play[data-view=pager] .tabs .tab');
@@ -89,7 +90,7 @@ function wayToRoom(): Pointer | null {
   return back === null ? null : pressed(back, why);
 }
 
-/** Places in the picture; from the other side, or when it was pushed away, the button that brings them into view. */
+/** Highlights locations on the canvas, or the button that brings them into view. */
 function inPicture(
   { room }: Seen,
   places: readonly RoomPlace[],

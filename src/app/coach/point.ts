@@ -9,10 +9,10 @@ import { pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPower } from './point-in-room.ts';
 import { isUsable, type Pointer, pressed, silent } from './pointer.ts';
 
-/** The pace at which one can still see what happens. */
+/** The button for the fastest speed at which a failover can still be followed. */
 const FASTER = '.top-pace [role=radio]:nth-of-type(3)';
 
-/** What the coach says now: the next control on the way to the next step. */
+/** Returns the guidance for the trainee's next action. */
 export function pointAtNext(game: Game, room: RoomHandle | null): Pointer {
   const step = nextStep(game.session);
   if (step.kind === 'ended') return pressOf('.top-ended a', t('coach:why.ended')) ?? silent('ended');
@@ -26,10 +26,10 @@ function pointAtCommand(seen: Parameters<typeof pointAtCable>[0], command: Comma
   return pointInConsole(seen.session.frame().world, command);
 }
 
-/** Nothing can be done but to let time pass, which stands until somebody sets it going. */
+/** Points at the speed controls when the trainee only needs to wait. */
 function pointAtTime({ pacer, session }: Game, isBusy: boolean): Pointer {
   const pace = pacer.pace();
-  // A failover is worth watching; an installation, or the time until something fails, is not.
+  // Skip installations and idle time, but let the trainee watch a failover.
   if (pace !== 'paused' && usersWithoutMail(session.frame().world) === 0)
     return pressOf('.top-next', t(isBusy ? 'coach:why.ahead' : 'coach:why.quiet')) ?? silent('busy');
   if (pace === 1) return pressOf(FASTER, t('coach:why.faster')) ?? silent('watch');
@@ -44,7 +44,7 @@ function pressOf(selector: string, why: string): Pointer | null {
   return pressed(element, why);
 }
 
-/** A command whose way is not known control by control. */
+/** Describes a command for which no control can be highlighted. */
 const inWords = (command: Command): Pointer => ({
   what: describeCommand(command, translate),
   why: t('coach:why.words'),

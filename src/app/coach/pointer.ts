@@ -1,58 +1,58 @@
 import { t } from '#i18n';
 import type { Box } from './place-bubble.ts';
 
-/** What the coach says and points at. */
+/** One coach instruction and the control that it highlights. */
 export interface Pointer {
-  /** What to do, in a sentence. */
+  /** The instruction. */
   readonly what: string;
-  /** Why, in a sentence. */
+  /** The reason for the instruction. */
   readonly why: string;
-  /** The places that are outlined; none when there is nothing to press. */
+  /** The areas to highlight. Empty if there is no control to use. */
   readonly boxes: readonly Box[];
-  /** The control in the page; null for a place in the picture of the room, which has one in the wiring list. */
+  /** The target element. Null for a location on the rack room canvas. */
   readonly element: HTMLElement | null;
-  /** Nothing of the way can be seen: a window that is just coming up, or a way that is not known. */
+  /** Set if the control was not found, because its window is still opening or no path is defined. */
   readonly isVague?: true;
-  /** Does what it says; absent when there is nothing to be done. */
+  /** Performs the instruction. Absent if there is nothing to do. */
   readonly perform?: () => void;
 }
 
-/** Whether an element can be seen and used. */
+/** Whether an element is visible and interactive. */
 export function isUsable(element: Element): boolean {
   return element.getClientRects().length > 0 && element.closest('[inert], [hidden]') === null;
 }
 
-/** The first usable element that is called so, by its label or by its text. */
+/** Finds the first usable element with this accessible name. */
 export function findNamed(root: ParentNode, selector: string, name: string): HTMLElement | null {
   const all = [...root.querySelectorAll<HTMLElement>(selector)].filter(isUsable);
   return all.find((element) => nameOf(element) === name) ?? null;
 }
 
-/** What a control is called; signs that are only seen do not count. */
+/** Returns the ARIA label, or the text without decorative symbols. */
 export function nameOf(element: Element): string {
   const label = element.getAttribute('aria-label');
   if (label !== null) return label;
   return textOf(element);
 }
 
-/** What stands on a control on the screen; where there is only a sign, what it is called. */
+/** Returns a control's visible text, or its accessible name if it shows only an icon. */
 export function seenName(element: HTMLElement): string {
   // biome-ignore lint/performance/useDomNodeTextContent: words that a narrow screen hides are not on it
   const text = element.innerText.replace(/^\P{L}*(?=\p{L})/u, '').trim();
   return /[\p{L}\d]/u.test(text) ? text : nameOf(element);
 }
 
-/** The text of an element, without what is only read out. */
+/** Returns an element's text without decorative or screen-reader-only parts. */
 export function textOf(element: Element | null | undefined): string {
   const copy = element?.cloneNode(true) as Element | undefined;
   for (const hidden of copy?.querySelectorAll('[aria-hidden=true], .u-hidden') ?? []) hidden.remove();
   return copy?.textContent.trim() ?? '';
 }
 
-/** What the space bar chooses: there Enter presses the default button of the dialog, or opens the line. */
+/** Controls that need the space bar, because Enter would activate the default button or open the item. */
 const CHOSEN_BY_SPACE = '[type=radio], [type=checkbox], [role=row], .c-dual [role=option]';
 
-/** Points at a control that is to be pressed. */
+/** Asks the trainee to activate a control. */
 export function pressed(element: HTMLElement, why: string, name = seenName(element)): Pointer {
   const focused = document.activeElement;
   const isByKey = element.contains(focused) && focused?.matches(`:focus-visible:is(${CHOSEN_BY_SPACE})`);
@@ -62,14 +62,14 @@ export function pressed(element: HTMLElement, why: string, name = seenName(eleme
     boxes: [boxOf(element)],
     element,
     perform: () => {
-      // A window comes to the front when something in it has the focus.
+      // Focusing a control brings its window to the front.
       element.focus();
       element.click();
     },
   };
 }
 
-/** Says that there is nothing to press. */
+/** Guidance that reports a status and highlights nothing. */
 export const silent = (what: 'ended' | 'busy' | 'watch'): Pointer => ({
   what: t(`coach:silent.${what}`),
   why: t(`coach:why.${what}`),
@@ -77,7 +77,7 @@ export const silent = (what: 'ended' | 'busy' | 'watch'): Pointer => ({
   element: null,
 });
 
-/** Selects a line as a mouse does. A press without one, as `click()` makes it, opens the line. */
+/** Selects a row with simulated mouse events. A plain `click()` would open the row instead. */
 export function selectLine(line: HTMLElement): void {
   const { left, top, width, height } = line.getBoundingClientRect();
   const place = { clientX: left + Math.min(width, 40) / 2, clientY: top + height / 2 };
@@ -90,7 +90,6 @@ export function selectLine(line: HTMLElement): void {
   line.dispatchEvent(new MouseEvent('click', common));
 }
 
-/** Where an element is. */
 export function boxOf(element: Element): Box {
   const { left, top, width, height } = element.getBoundingClientRect();
   return { left, top, width, height };

@@ -12,8 +12,8 @@ import {
 } from '#domain/selectors';
 
 /**
- * Whether what a command would bring about is there already, however it came about. `before` are the commands of the
- * reference solution up to this one: three cables between two devices are there when three are.
+ * Tests whether a command's result already exists. `before` lists the reference commands up to and including
+ * this one, so that repeated commands can be counted.
  */
 type IsThere<T extends CommandType> = (
   world: World,
@@ -23,7 +23,7 @@ type IsThere<T extends CommandType> = (
 
 const deviceOf = (port: PortId): string => port.slice(0, port.indexOf('/'));
 
-/** Between which devices a cable lies, whichever end was plugged in first. */
+/** Identifies the two devices that a cable connects, regardless of direction. */
 const pairOf = ({ from, to }: { readonly from: PortId; readonly to: PortId }): string =>
   [deviceOf(from), deviceOf(to)].sort().join(' ');
 
@@ -84,7 +84,7 @@ const results: { readonly [T in CommandType]?: IsThere<T> } = {
   installExchange: (world, { node }) => nodeNamed(world, node)?.exchange !== null,
 };
 
-/** Whether the result of a command is there. Of commands that nothing is said of: never. */
+/** Whether a command's result already exists. False for command types that have no check. */
 export function isThere(world: World, command: Command, before: readonly Command[]): boolean {
   const test = results[command.type] as IsThere<CommandType> | undefined;
   return test?.(world, command as never, before) ?? false;

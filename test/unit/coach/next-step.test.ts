@@ -13,7 +13,7 @@ const given = (session: Session): Command | string => {
   return step.kind === 'give' ? step.command : step.kind;
 };
 
-/** Does what the coach says, and lets time pass where there is nothing to do. */
+/** Submits each suggested command, and advances time when there is none. */
 function follow(
   session: Session,
   untilMs: number,
@@ -31,22 +31,22 @@ function follow(
   return said;
 }
 
-describe('the next step of the coach', () => {
-  it('leads through level 00 to gold', () => {
+describe("the coach's next step", () => {
+  it('completes level 00 with gold', () => {
     const session = createSession({ level: zero, seed: 4 });
     expect(follow(session, zero.setup.deadlineMs)).toEqual(['connectCable', 'pressPowerButton']);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
     expect(given(session)).toBe('ended');
   });
 
-  it('leads through level 01 to gold', { timeout: 60_000 }, () => {
+  it('completes level 01 with gold', { timeout: 60_000 }, () => {
     const level = levelOne();
     const session = createSession({ level, seed: 4 });
     follow(session, level.setup.deadlineMs);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
   });
 
-  it('knows the public network by its address when nobody has renamed the connections', {
+  it('identifies the public network by address when connections are not renamed', {
     timeout: 60_000,
   }, () => {
     const level = levelOne();
@@ -60,7 +60,7 @@ describe('the next step of the coach', () => {
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
   });
 
-  it('starts the second server only when there is a cluster', () => {
+  it('starts the second server only after the cluster exists', () => {
     const level = levelOne();
     const session = createSession({ level, seed: 4 });
     const said = follow(session, 10 * 60_000);
@@ -68,7 +68,7 @@ describe('the next step of the coach', () => {
     expect(said.indexOf('createCluster')).toBeLessThan(said.lastIndexOf('pressPowerButton'));
   });
 
-  it('takes what is there for done, in whatever order and with whatever socket', () => {
+  it('accepts steps completed in a different order or on a different port', () => {
     const session = createSession({ level: zero, seed: 4 });
     session.submit({ type: 'pressPowerButton', device: 'NODE2' });
     expect(given(session)).toMatchObject({ type: 'connectCable' });
@@ -83,7 +83,7 @@ describe('the next step of the coach', () => {
     }
   });
 
-  it('asks again for what was undone, and takes a free socket where the one of the solution is taken', () => {
+  it("suggests a free port when the solution's port is in use", () => {
     const session = createSession({ level: zero, seed: 4 });
     session.submit({ type: 'connectCable', cableKind: 'lan', from: 'DC1/nic2', to: 'LAN-SW1/3' });
     expect(given(session)).toMatchObject({ from: 'NODE2/nic1', to: 'LAN-SW1/4' });
