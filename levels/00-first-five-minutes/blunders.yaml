@@ -1,11 +1,11 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The second server runs but cannot reach the users: it could take nothing over.
+  # NODE2 runs without a public network connection, so it cannot take over.
   - id: forgets-the-cable
     leaveOut: [cable]
     expect: { outcome: lost, unmet: [ready, survive] }
 
-  # The cable of the server that carries the mail is pulled, and put back at once.
+  # The active node's network cable is unplugged for 20 seconds.
   - id: pulls-the-wrong-cable
     insert:
       - after: start
@@ -14,7 +14,7 @@ blunders:
           - { wait: 20s, do: { type: connectCable, cableKind: lan, from: NODE1/nic1, to: LAN-SW1/2 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 20 } }
 
-  # The wrong power button: nobody is there to take the mail over.
+  # The active node is turned off while no other node can take over.
   - id: switches-off-the-wrong-server
     insert:
       - after: start

@@ -60,7 +60,7 @@ directory:
 
 timing: { bootMs: 30s }
 
-# NODE2 was shut down for the weekend, and somebody has borrowed its cable.
+# NODE2 was shut down for the weekend, and its network cable was removed.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:

@@ -1,32 +1,48 @@
-title: Die ersten fünf Minuten
-summary: Ein Kabel, ein Netzschalter und ein Server, der ausfällt, während hundertzwanzig Menschen ihre Mail lesen.
+title: Ihr erstes Failover
+summary: >-
+  Nehmen Sie einen Standbyserver in Betrieb und beobachten Sie, wie er den E-Mail-Dienst für 120 Benutzer
+  übernimmt.
 briefing:
   - >-
-    Zwei Server, NODE1 und NODE2, teilen sich die Mail von hundertzwanzig Menschen. NODE1 trägt sie. NODE2 würde einspringen,
-    wenn NODE1 ausfiele, aber er ist ausgeschaltet, und sein Netzwerkkabel fehlt.
+    Situation: NODE1 stellt die Postfächer von 120 Benutzern bereit. Bei einem Ausfall soll NODE2 übernehmen.
+    Dieser Server ist jedoch ausgeschaltet, und sein Netzwerkkabel fehlt.
   - >-
-    Stecken Sie das Kabel ein, drücken Sie den Netzschalter, und sehen Sie, was geschieht, wenn ein Server ausfällt.
+    Aufgabe: Verbinden Sie NODE2 mit dem Netzwerk und schalten Sie ihn ein. Beobachten Sie dann, wie der
+    Cluster auf einen Serverausfall reagiert.
+  - "Vorgaben: Lassen Sie NODE1 angeschlossen und eingeschaltet."
 plan:
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2" }
-  - { label: Mailserver, value: "EVS1, auf NODE1" }
+  - { label: E-Mail-Server, value: "EVS1, auf NODE1" }
 objectives:
   ready:
-    title: NODE2 steht bereit, um einzuspringen
+    title: NODE2 für das Failover vorbereiten
     steps:
-      cable: Das Netzwerkkabel von NODE2 steckt
-      button: NODE2 ist eingeschaltet und im Cluster
+      cable: NODE2 mit dem Netzwerk verbinden
+      button: NODE2 einschalten und Clusterbeitritt abwarten
     hints:
-      - NODE2 fehlen zwei Dinge. Das eine ist ein Kabel, das andere ein Schalter.
-      - NODE2 braucht einen Weg zu den Benutzern, über den Switch LAN-SW1 ganz oben, und er muss laufen.
-      - - Ziehen Sie von NIC1 an NODE2 zu einem freien Anschluss von LAN-SW1, oder klicken Sie erst den einen, dann den anderen an.
-        - Wählen Sie unter dem Raum Vorderseite und drücken Sie den Netzschalter von NODE2.
-        - Dann lassen Sie die Zeit mit 1× laufen.
+      - Prüfen Sie, ob NODE2 mit dem Netzwerk verbunden und eingeschaltet ist.
+      - >-
+        Die Benutzer erreichen die Server über den Switch LAN-SW1 oben im Rack. NODE2 muss eingeschaltet und
+        mit diesem Switch verbunden sein.
+      - - >-
+          Ziehen Sie ein Kabel von NIC1 an NODE2 zu einem freien Anschluss an LAN-SW1. Sie können die beiden
+          Anschlüsse auch nacheinander anklicken.
+        - Wählen Sie unter dem Rack „Vorderseite“ und drücken Sie den Netzschalter von NODE2.
+        - Stellen Sie die Geschwindigkeit auf 1× und warten Sie, bis NODE2 gestartet ist.
   survive:
-    title: "{hit:server-dies|Ein Server} ist ausgefallen, und die Benutzer haben wieder Mail"
+    title: Serverausfall überstehen ({hit:server-dies|aktiver Knoten})
     hints:
-      - Es bleibt nichts zu tun, als die Benutzer ohne Mail im Auge zu behalten.
-      - Der andere Server merkt, dass sein Partner schweigt, übernimmt dessen Datenträger und startet Exchange. Das dauert etwa eine Minute.
-      - Lassen Sie die Zeit mit 1× laufen, oder wählen Sie in der oberen Leiste weiter, bis niemand mehr ohne Mail ist.
+      - Sie müssen nicht eingreifen. Beobachten Sie die Anzahl der betroffenen Benutzer in der oberen Leiste.
+      - >-
+        Der Standbyserver erkennt den Ausfall, übernimmt die gemeinsamen Datenträger und startet Exchange.
+        Dieser Vorgang dauert etwa eine Minute.
+      - >-
+        Wählen Sie in der oberen Leiste 1× oder „Nächstes Ereignis“. Warten Sie, bis alle Benutzer wieder auf
+        ihre Postfächer zugreifen können.
 lessons:
-  - Ein Cluster verhindert nicht, dass ein Server ausfällt. Er sorgt dafür, dass ein anderer die Arbeit fortsetzt.
-  - Das ging nur, weil der zweite Server Strom, ein Kabel und dieselben Datenträger hatte. Davon handeln alle anderen Level.
+  - >-
+    Ein Cluster verhindert keine Serverausfälle. Er begrenzt die Ausfallzeit, indem er die Dienste auf einem
+    anderen Server neu startet. Dieser Vorgang heißt Failover.
+  - >-
+    Ein Failover gelingt nur, wenn der Standbyserver läuft, mit dem Netzwerk verbunden ist und auf die
+    gemeinsamen Datenträger zugreifen kann. Die weiteren Level vertiefen diese Voraussetzungen.

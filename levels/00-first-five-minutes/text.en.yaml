@@ -1,32 +1,44 @@
-title: The first five minutes
-summary: One cable, one power button, and a server that dies while a hundred and twenty people read their mail.
+title: Your first failover
+summary: Connect and start a standby server, and then watch it take over email for 120 users.
 briefing:
   - >-
-    Two servers, NODE1 and NODE2, share the mail of a hundred and twenty people. NODE1 carries it. NODE2 would take over if
-    NODE1 died, but it is switched off, and its network cable is missing.
+    Situation: NODE1 hosts the mailboxes of 120 users. NODE2 is supposed to take over if NODE1 fails, but
+    NODE2 is turned off and its network cable is missing.
   - >-
-    Plug the cable in, press the power button, and see what happens when a server dies.
+    Task: Connect NODE2 to the network and turn it on. Then watch how the cluster responds to a server
+    failure.
+  - "Constraints: Do not unplug or turn off NODE1."
 plan:
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2" }
   - { label: Mail server, value: "EVS1, on NODE1" }
 objectives:
   ready:
-    title: NODE2 stands ready to take over
+    title: Prepare NODE2 for failover
     steps:
-      cable: The network cable of NODE2 is plugged in
-      button: NODE2 is switched on and in the cluster
+      cable: Connect NODE2 to the network
+      button: Turn on NODE2 and let it join the cluster
     hints:
-      - NODE2 lacks two things. One is a cable, the other is a button.
-      - NODE2 needs a way to the users, through the switch LAN-SW1 at the top, and it has to run.
-      - - Drag from NIC1 of NODE2 to a free port of LAN-SW1, or click one and then the other.
-        - Choose “Front” below the room and press the power button of NODE2.
-        - Then let the time run with 1×.
+      - Check whether NODE2 is connected to the network and turned on.
+      - >-
+        Users reach the servers through LAN-SW1, the switch at the top of the rack. NODE2 must be running and
+        connected to this switch.
+      - - >-
+          Drag a cable from NIC1 on NODE2 to a free port on LAN-SW1. You can also click one port and then the
+          other.
+        - Select “Front” below the rack, and then press the power button on NODE2.
+        - Set the speed to 1× and wait for NODE2 to start.
   survive:
-    title: "{hit:server-dies|A server} has died, and the users have their mail again"
+    title: Survive the failure of {hit:server-dies|a server}
     hints:
-      - There is nothing left to do but to watch the users without mail.
-      - The other server notices that its partner is silent, takes its disks and starts Exchange. That takes about a minute.
-      - Let the time run with 1×, or choose next in the top bar, until nobody is without mail.
+      - No action is required. Watch the number of affected users in the top bar.
+      - >-
+        The standby server detects the failure, takes over the shared disks, and starts Exchange. This process
+        takes about a minute.
+      - In the top bar, select 1× or “Next event”. Wait until all users can access their mailboxes again.
 lessons:
-  - A cluster does not keep a server from dying. It sees to it that another one goes on with the work.
-  - It could do so only because the second server had power, a cable and the same disks. All other levels are about that.
+  - >-
+    A cluster does not prevent server failures. It limits downtime by restarting the workload on another
+    server, a process called failover.
+  - >-
+    Failover works only if the standby server has power, a network connection, and access to the shared disks.
+    Later levels cover these requirements in detail.

@@ -1,16 +1,16 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The cluster saves the mail, but nobody gives the dead node its power back: the next failure would be the last.
+  # Failover succeeds, but the failed node is never repaired.
   - id: nobody-repairs
     leaveOut: [restore, second-feed]
     expect: { outcome: lost, unmet: [redundancy] }
 
-  # The node runs again, on one feed: the next fuse that blows takes it along.
+  # The failed node is reconnected to only one power feed.
   - id: one-feed
     leaveOut: [second-feed]
     expect: { outcome: lost, unmet: [redundancy] }
 
-  # "Let us see whether failover works": the plugs of the owning node are pulled in office hours.
+  # The active node is forced off during business hours to test failover.
   - id: pulls-the-plug
     insert:
       - after: online
@@ -19,7 +19,7 @@ blunders:
           - { wait: 10m, patience: 5m, do: { type: pressPowerButton, device: NODE1 } }
     expect: { outcome: won, loss: { kind: ownAction, userMinutes: 500 } }
 
-  # A failure is set off on purpose while five hundred people work: the store restarts, the users wait.
+  # A deliberate resource failure restarts the Information Store and interrupts 500 users.
   - id: tries-a-failure
     insert:
       - after: online
@@ -27,12 +27,12 @@ blunders:
           - { untilObjective: mail, wait: 2m, patience: 5m, do: { type: failResource, resource: Exchange Information Store Instance - (EVS1) } }
     expect: { outcome: won, loss: { kind: ownAction, userMinutes: 50 } }
 
-  # Nobody lays the private link: it works for as long as nothing else fails, and redundancy never comes back.
+  # The private network is never connected, so the cluster has no redundant heartbeat path.
   - id: no-heartbeat
     leaveOut: [heartbeat]
     expect: { outcome: lost, unmet: [redundancy] }
 
-  # Somebody tidies the cables of the owning node while people work.
+  # The active node's network cable is briefly unplugged during business hours.
   - id: tidies-cables
     insert:
       - after: online

@@ -34,7 +34,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# What the electrician and the network team left: switch and domain controller run; nodes and array are bare.
+# Only the switch and the domain controller are cabled.
 cables:
   - { kind: power, from: PDU-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out1, to: DC1/psu1 }
@@ -46,7 +46,7 @@ disks:
 
 computers:
   - { name: NODE1, device: NODE1, edition: enterprise, exchangePrerequisites: true }
-  # Somebody has begun on NODE2 and not finished: IIS transfers neither mail nor news there (E-33).
+  # IIS on NODE2 is missing the SMTP and NNTP services (E-33).
   - { name: NODE2, device: NODE2, edition: enterprise, components: [dotNet, aspNet, www] }
 
 directory:

@@ -1,6 +1,6 @@
-# Plays the whole level. `{hit}` is what the newest fault hit, `{survivor}` the other node.
+# `{hit}` is the target of the most recent fault, and `{survivor}` is the other node.
 steps:
-  # Wiring: each node with two supplies on two feeds, a public and a private link, and a path to each controller.
+  # Connect each node to both power feeds, both networks, and both array controllers.
   - { do: { type: connectCable, cableKind: power, from: NODE1/psu1, to: PDU-A/out2 } }
   - { do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out2 } }
   - { do: { type: connectCable, cableKind: power, from: NODE2/psu1, to: PDU-A/out3 } }
@@ -16,7 +16,7 @@ steps:
   - { do: { type: connectCable, cableKind: fc, from: NODE2/hba2, to: ARRAY1/b1 } }
   - { do: { type: pressPowerButton, device: NODE1 } }
 
-  # Windows: addresses (W-28 to W-39), disks, the service account.
+  # Configure the IP addresses (W-28 to W-39), shared disks, and service account.
   - name: addresses
     patience: 20m
     do:
@@ -54,7 +54,7 @@ steps:
       passwordNeverExpires: true
       mustChangePassword: false
 
-  # The cluster.
+  # Create the cluster.
   - patience: 30m
     do:
       type: createCluster
@@ -65,7 +65,7 @@ steps:
       account: svc-cluster
       password: Heart-8eat
       quorumDisk: Q
-  # Until there is a cluster, two running servers on one disk damage it: the second one starts now.
+  # Starting NODE2 before the cluster exists could corrupt the shared disks.
   - { patience: 30m, do: { type: pressPowerButton, device: NODE2 } }
   - name: addresses
     patience: 20m
@@ -94,7 +94,7 @@ steps:
       netbios: false
   - { patience: 30m, do: { type: addNode, node: NODE2, password: Heart-8eat } }
 
-  # MSDTC in the Cluster Group, on the quorum disk (E-34).
+  # Create MSDTC in the Cluster Group, on the quorum disk (E-34).
   - name: msdtc
     untilObjective: cluster
     patience: 30m
@@ -110,7 +110,7 @@ steps:
       parameters: {}
   - { name: msdtc, do: { type: onlineResource, resource: MSDTC } }
 
-  # Exchange on one node after the other (E-39a).
+  # Install Exchange on one node at a time (E-39a).
   - name: exchange
     untilObjective: msdtc
     patience: 30m
@@ -128,7 +128,7 @@ steps:
       components: [messaging, systemManagement]
       path: C:\Program Files\Exchsrvr
 
-  # The EVS: group, address, name, disk, then the System Attendant, which makes the rest (E-24 to E-31).
+  # Build the EVS. Creating the System Attendant adds the other Exchange resources (E-24 to E-31).
   - name: evs
     untilObjective: exchange
     patience: 1h
@@ -174,7 +174,7 @@ steps:
         dataDirectory: S:\Exchsrvr
   - { name: online, patience: 10m, do: { type: onlineGroup, group: EVS1 } }
 
-  # After the power loss: the cluster has moved the EVS by itself; bring the dead node back on two feeds.
+  # After the failover, reconnect the failed node to both power feeds and turn it on.
   - name: restore
     untilObjective: survive
     do: { type: connectCable, cableKind: power, from: "{hit}/psu1", to: PDU-A/out5 }

@@ -1,21 +1,22 @@
-title: Der erste Cluster
-summary: Zwei Server verkabeln, den Cluster und seinen ersten virtuellen Exchange-Server aufbauen und einen Ausfall überstehen.
+title: Den ersten Cluster aufbauen
+summary: >-
+  Verkabeln Sie zwei Server, erstellen Sie einen Cluster mit einem virtuellen Exchange-Server und beheben Sie
+  einen Knotenausfall.
 briefing:
   - >-
-    Mittwoch, neun Uhr. In Rack A hängen zwei neue Server neben einem Speichersystem; auf beiden ist Windows Server 2003,
-    Enterprise Edition, und nichts ist eingesteckt. Switch, Strom und Domänencontroller stehen bereit.
+    Situation: Es ist Mittwoch, 9:00 Uhr. Noch heute sollen 500 Benutzer ihre Postfächer erhalten. Zwei neue
+    Server und ein Speichersystem sind in Rack A eingebaut, aber nicht verkabelt. Auf beiden Servern ist
+    Windows Server 2003, Enterprise Edition, installiert. Switch, Stromversorgung und Domänencontroller sind
+    betriebsbereit.
   - >-
-    Fünfhundert Menschen sollen heute von hier ihre Mail bekommen, von einem virtuellen Exchange-Server, den jeder der
-    beiden Knoten tragen kann. Verkabeln Sie die Knoten und das Speichersystem, bereiten Sie Windows vor, bauen Sie den
-    Cluster auf, installieren Sie Exchange auf beiden Knoten und schalten Sie den virtuellen Server online. Von jedem
-    Knoten führen zwei Pfade zum Speichersystem, HBA1 und HBA2 zu dessen Controllern A und B, und was zwei Netzteile hat,
-    kann seinen Strom aus zwei Quellen beziehen, PDU-A und UPS-A: Wie Sie das nutzen, ist Ihre Wahl.
+    Aufgabe: Verkabeln Sie die Hardware, konfigurieren Sie Windows und erstellen Sie einen
+    Aktiv/Passiv-Cluster. Installieren Sie Exchange auf beiden Knoten und schalten Sie einen virtuellen
+    Exchange-Server (EVS) online. Bei einer späteren Störung muss das Failover automatisch erfolgen. Ermitteln
+    Sie die Ursache und stellen Sie die Redundanz bis zum Ende des Arbeitstags wieder her.
   - >-
-    Dann wird es ernst: Einige Zeit nachdem die Benutzer verbunden sind, fällt etwas aus. Der Cluster muss die Mail von
-    selbst auffangen. Sie müssen erkennen, was fehlt, und es wiederherstellen, bevor der Arbeitstag zu Ende ist.
-  - >-
-    Es zählt, was die Benutzer erleiden: jede Minute, in der jemand ohne Mail ist. Gezählt wird erst, wenn der virtuelle
-    Server zum ersten Mal online war; nehmen Sie sich also die Zeit, die ein guter Aufbau braucht.
+    Vorgaben: Mit PDU-A und UPS-A stehen zwei Stromkreise zur Verfügung. Jeder Knoten hat zwei Hostbusadapter
+    (HBA1 und HBA2) für die Speichercontroller A und B. Bewertet wird die Ausfallzeit ab dem ersten
+    Onlineschalten des EVS. Nehmen Sie sich also Zeit für einen sorgfältigen Aufbau.
 plan:
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Gateway 10.1.0.1" }
@@ -23,93 +24,159 @@ plan:
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
   - { label: Privates Netzwerk, value: "192.168.10.0, Maske 255.255.255.0, kein Gateway, kein DNS-Server" }
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
-  - { label: Dienstkonto, value: "svc-cluster, Kennwort nach Ihrer Wahl" }
-  - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Buchstabe Q" }
-  - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Buchstabe S" }
+  - { label: Dienstkonto, value: "svc-cluster, Kennwort frei wählbar" }
+  - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
+  - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Daten in S:\\Exchsrvr" }
 objectives:
   cluster:
-    title: Ein Cluster aus zwei Knoten läuft
+    title: Cluster mit zwei Knoten erstellen
     steps:
-      power: Strom aus zwei Quellen für Knoten und Speichersystem
-      networks: Zwei Netzwerkkabel in jedem Knoten
-      storage: Zwei Kabel von jedem Knoten zum Speichersystem
-      first-addresses: Zwei Adressen auf dem ersten Knoten
-      disks: Gemeinsame Datenträger formatiert
-      account: Ein Konto für den Clusterdienst
-      first-node: Der Cluster mit seinem ersten Knoten
-      addresses: Zwei Adressen auf dem zweiten Knoten
-      second-node: Der zweite Knoten im Cluster
+      power: Knoten und Speichersystem an beide Stromkreise anschließen
+      networks: Knoten mit beiden Netzwerken verbinden
+      storage: Knoten mit beiden Speichercontrollern verbinden
+      first-addresses: IP-Adressen des ersten Knotens festlegen
+      disks: Gemeinsame Datenträger formatieren
+      account: Clusterdienstkonto erstellen
+      first-node: Cluster auf dem ersten Knoten erstellen
+      addresses: IP-Adressen des zweiten Knotens festlegen
+      second-node: Zweiten Knoten hinzufügen
     hints:
-      - Ein Knoten braucht Strom, einen Weg zu den Benutzern, einen eigenen Weg zum anderen Knoten und die gemeinsamen Datenträger. Was davon fehlt noch, und welche Anzeigen sind dunkel?
       - >-
-        Geben Sie beiden Knoten feste Adressen auf der öffentlichen und der privaten Verbindung. Initialisieren und
-        formatieren Sie die Datenträger nur auf einem Knoten. Legen Sie ein Konto für den Dienst an. Dann erstellt die
-        Clusterverwaltung den Cluster und fügt den zweiten Knoten hinzu.
-      - - "Strom: Von den zwei Netzteilen von NODE1, NODE2 und ARRAY1 kommt je eines an PDU-A und eines an UPS-A."
-        - "Netzwerk: NIC1 beider Knoten an LAN-SW1, NIC2 mit einem Heartbeat-Kabel an NIC2."
-        - "Speicher: HBA1 und HBA2 jedes Knotens an die Controller A und B von ARRAY1."
-        - Wählen Sie unter dem Raum „Vorderseite“, und drücken Sie den Netzschalter von NODE1, noch nicht den von NODE2.
-        - Öffnen Sie auf dem Bildschirm von NODE1 die Netzwerkverbindungen, und geben Sie beiden Verbindungen die Adressen des Plans.
-        - Initialisieren Sie in der Datenträgerverwaltung beide Datenträger, und formatieren Sie Datenträger 1 als Q und Datenträger 2 als S.
-        - Legen Sie in Active Directory-Benutzer und -Computer den Benutzer svc-cluster an.
-        - Wählen Sie in der Clusterverwaltung „Neuen Cluster erstellen“, und verwenden Sie die Namen des Plans.
-        - Schalten Sie nun NODE2 ein, und geben Sie ihm seine Adressen.
-        - Wählen Sie in der Clusterverwaltung von NODE1 „Datei“, „Neu“, „Knoten“, und fügen Sie NODE2 hinzu.
+        Jeder Knoten benötigt Strom, ein öffentliches Netzwerk für Clients, ein privates Netzwerk für
+        Taktsignale und Zugriff auf die gemeinsamen Datenträger. An den LEDs erkennen Sie, welche Verbindungen
+        fehlen.
+      - >-
+        Weisen Sie der öffentlichen und der privaten Verbindung jedes Knotens statische IP-Adressen zu.
+        Initialisieren und formatieren Sie die gemeinsamen Datenträger von nur einem Knoten aus und legen Sie
+        das Clusterdienstkonto an. Erstellen Sie dann in der Clusterverwaltung den Cluster und fügen Sie den
+        zweiten Knoten hinzu.
+      - - Schließen Sie bei NODE1, NODE2 und ARRAY1 jeweils ein Netzteil an PDU-A und das andere an UPS-A an.
+        - >-
+          Schließen Sie bei beiden Knoten NIC1 an LAN-SW1 an. Verbinden Sie die beiden NIC2-Anschlüsse mit
+          einem Crossover-Kabel.
+        - Verbinden Sie bei beiden Knoten HBA1 mit Controller A und HBA2 mit Controller B von ARRAY1.
+        - >-
+          Wählen Sie unter dem Rack „Vorderseite“ und drücken Sie den Netzschalter von NODE1. Lassen Sie NODE2
+          vorerst ausgeschaltet.
+        - >-
+          Öffnen Sie auf NODE1 die Netzwerkverbindungen und konfigurieren Sie beide Verbindungen mit den
+          Werten unter „Namen und Adressen“.
+        - >-
+          Initialisieren Sie in der Datenträgerverwaltung beide Datenträger. Formatieren Sie Datenträger 1 als
+          Laufwerk Q und Datenträger 2 als Laufwerk S.
+        - Erstellen Sie in „Active Directory-Benutzer und -Computer“ das Benutzerkonto svc-cluster.
+        - >-
+          Wählen Sie in der Clusterverwaltung „Neuen Cluster erstellen“ und geben Sie die Werte aus „Namen und
+          Adressen“ ein.
+        - Schalten Sie NODE2 ein und konfigurieren Sie seine IP-Adressen.
+        - Wählen Sie in der Clusterverwaltung auf NODE1 „Datei“ > „Neu“ > „Knoten“ und fügen Sie NODE2 hinzu.
   msdtc:
-    title: Der Distributed Transaction Coordinator ist online
+    title: Distributed Transaction Coordinator einrichten
     hints:
-      - Exchange-Setup verlangt einen Dienst, der zuerst eine Clusterressource sein muss.
-      - Erstellen Sie in der Gruppe Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator. Sie muss von einem Namen und einem Datenträger abhängen.
-      - - Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf Cluster Group und wählen Sie „Neu“, „Ressource“.
-        - Name MSDTC, Typ Distributed Transaction Coordinator, beide Knoten als mögliche Besitzer, abhängig von Cluster Name und Disk Q.
-        - Schalten Sie sie dann online.
+      - Exchange-Setup setzt voraus, dass ein bestimmter Windows-Dienst als Clusterressource ausgeführt wird.
+      - >-
+        Erstellen Sie in der Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator. Die
+        Ressource muss von einem Netzwerknamen und einem Datenträger abhängen.
+      - - >-
+          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf Cluster Group und wählen Sie
+          „Neu“ > „Ressource“.
+        - >-
+          Erstellen Sie die Ressource MSDTC vom Typ Distributed Transaction Coordinator. Behalten Sie beide
+          Knoten als mögliche Besitzer bei und fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
+        - Schalten Sie die Ressource MSDTC online.
   exchange:
-    title: Exchange ist auf beiden Knoten installiert
+    title: Exchange auf beiden Knoten installieren
     hints:
-      - Ein Knoten ohne die Programmdateien kann den virtuellen Server nicht tragen, auch wenn der Cluster es versuchen würde.
       - >-
-        Starten Sie Exchange-Setup auf einem Knoten, warten Sie, bis es fertig ist, und starten Sie es dann auf dem anderen. Die
-        Dateien gehören auf das lokale Laufwerk. Setup nennt die Windows-Komponenten, die es nicht findet; fügen Sie sie hinzu.
-      - - Öffnen Sie auf dem Desktop von NODE1 „Start“, „Exchange-CD“, „Setup“.
-        - Wählen Sie Microsoft Exchange, Messaging- und Zusammenarbeitsdienste und Systemverwaltungsprogramme, lassen Sie den Pfad auf Laufwerk C, bestätigen Sie die Meldung zur clusterfähigen Version.
-        - Wenn es fertig ist, tun Sie dasselbe auf NODE2; öffnen Sie dort aber zuerst „Start“, „Systemsteuerung“, „Software“ und fügen Sie SMTP-Dienst und NNTP-Dienst hinzu.
+        Der virtuelle Server läuft nur auf Knoten, auf denen Exchange installiert ist. Der Cluster prüft diese
+        Voraussetzung vor einem Failover nicht.
+      - >-
+        Führen Sie Exchange-Setup nacheinander auf beiden Knoten aus und installieren Sie die Programmdateien
+        auf dem lokalen Laufwerk. Falls Setup fehlende Windows-Komponenten meldet, fügen Sie diese zuerst
+        hinzu.
+      - - Wählen Sie auf NODE1 „Start“ > „Exchange-CD“ > „Setup“.
+        - >-
+          Wählen Sie unter Microsoft Exchange die Messaging- und Zusammenarbeitsdienste sowie die
+          Systemverwaltungsprogramme aus. Behalten Sie den Installationspfad auf Laufwerk C bei und bestätigen
+          Sie die Installation der clusterfähigen Version.
+        - >-
+          Wählen Sie auf NODE2 „Start“ > „Systemsteuerung“ > „Software“ und fügen Sie den SMTP-Dienst und den
+          NNTP-Dienst hinzu.
+        - Sobald Setup auf NODE1 abgeschlossen ist, führen Sie es mit denselben Optionen auf NODE2 aus.
   mail:
-    title: Der virtuelle Server ist online und die Benutzer haben Mail
+    title: EVS1 erstellen und online schalten
     steps:
-      name: EVS1 mit Adresse und Name online
-      attendant: Die Systemaufsicht von EVS1 online
-      store: Der Informationsspeicher online
+      name: IP-Adresse und Netzwerknamen online schalten
+      attendant: Systemaufsicht online schalten
+      store: Informationsspeicher online schalten
     hints:
-      - Ein virtueller Server ist eine Gruppe mit Adresse, Name, Datenträger und der einen Ressource, die alle anderen erstellt.
       - >-
-        Erstellen Sie eine Gruppe EVS1 mit IP-Adresse und Netzwerkname, verschieben Sie den Datenträger hinein, schalten Sie
-        sie online; erstellen Sie dann die Systemaufsicht, die vom Namen und vom Datenträger abhängt, und schalten Sie die
-        Gruppe noch einmal online.
-      - - Wählen Sie in der Clusterverwaltung „Neu“, „Gruppe“, und nennen Sie sie EVS1.
-        - "Wählen Sie „Neu“, „Ressource“: EVS1 IP Address (10.1.0.31, Maske 255.255.0.0, Netzwerk Public, keine Abhängigkeit)."
-        - "Wählen Sie „Neu“, „Ressource“: EVS1 Network Name (Name EVS1, abhängig von der Adresse)."
-        - Verschieben Sie Disk S aus seiner eigenen Gruppe nach EVS1.
-        - Schalten Sie EVS1 online.
-        - "Wählen Sie „Neu“, „Ressource“: EVS1 System Attendant (abhängig von Name und Datenträger, Datenverzeichnis S:\\Exchsrvr)."
-        - Schalten Sie EVS1 online.
+        Ein virtueller Exchange-Server ist eine Gruppe mit IP-Adresse, Netzwerkname, Datenträger und
+        Systemaufsicht. Beim Erstellen der Systemaufsicht werden die übrigen Exchange-Ressourcen automatisch
+        angelegt.
+      - >-
+        Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
+        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
+        und vom Datenträger abhängt.
+      - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
+        - >-
+          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
+          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
+          Public.
+        - >-
+          Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
+          Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
+        - Klicken Sie mit der rechten Maustaste auf Disk S und wählen Sie „Gruppe wechseln“ > EVS1.
+        - Schalten Sie die Gruppe EVS1 online.
+        - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
+        - >-
+          Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
+          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+        - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
-    title: Die Benutzer haben trotz des Ausfalls Mail
+    title: Serverausfall überstehen
     hints:
-      - Beobachten Sie die Benutzer ohne Mail. Was tut die Gruppe von selbst?
-      - Sehen Sie in der Clusterverwaltung nach dem Besitzer von EVS1 und in der Ereignisanzeige von {taker:power-loss|dem anderen Knoten} nach 1135 und 1153.
-      - - "Waren beide Knoten gesund, ist nichts zu tun: Der verbliebene Knoten übernimmt Quorum und Gruppe und startet Exchange."
-        - Ist die Gruppe fehlgeschlagen, suchen Sie die Ressource mit dem Fehlerzeichen und was ihr auf diesem Knoten fehlt, und schalten Sie die Gruppe dann online.
+      - >-
+        An der Anzahl der betroffenen Benutzer erkennen Sie, ob der Cluster den Betrieb automatisch
+        wiederherstellt.
+      - >-
+        Prüfen Sie in der Clusterverwaltung, welcher Knoten EVS1 besitzt. Suchen Sie in der Ereignisanzeige
+        auf {taker:power-loss|dem verbleibenden Knoten} nach den Ereignissen 1135 und 1153.
+      - - >-
+          Wenn beide Knoten vor dem Ausfall fehlerfrei liefen, müssen Sie nicht eingreifen. Der verbleibende
+          Knoten übernimmt den Quorumdatenträger und die Gruppe EVS1 und startet Exchange.
+        - >-
+          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource und beheben Sie die Ursache.
+          Schalten Sie die Gruppe dann online.
   redundancy:
-    title: Beide Knoten sind zurück, ein weiterer Ausfall würde überstanden
+    title: Redundanz wiederherstellen
     hints:
-      - Ein Knoten trägt jetzt alles. Was fehlt dem anderen? Die Kopfzeile nennt, was nur einmal da ist; sehen Sie sich die Rückseite des Racks an.
-      - Geben Sie {hit:power-loss|dem toten Knoten} wieder Strom aus zwei Zuführungen, schalten Sie ihn ein und sehen Sie, ob er von selbst beitritt.
-      - - Stecken Sie psu1 von {hit:power-loss|dem toten Knoten} in eine freie Steckdose von PDU-A und psu2 in eine von UPS-A und drücken Sie seinen Netzschalter.
-        - Wenn Windows läuft, startet der Clusterdienst von selbst und der Knoten wird wieder aktiv.
-        - "Lassen Sie die Gruppe, wo sie ist: Sie jetzt zurückzuverschieben würde die Benutzer noch eine Minute kosten."
+      - >-
+        Alle Gruppen laufen jetzt auf einem Knoten. Prüfen Sie die Anzeige „Gefährdet“ in der oberen Leiste
+        und anschließend die Rückseite des ausgefallenen Servers.
+      - >-
+        Schließen Sie {hit:power-loss|den ausgefallenen Knoten} wieder an beide Stromkreise an und schalten
+        Sie ihn ein. Prüfen Sie, ob er dem Cluster beitritt.
+      - - >-
+          Verbinden Sie {hit:power-loss|den ausgefallenen Knoten} über PSU1 mit PDU-A und über PSU2 mit UPS-A.
+          Drücken Sie dann den Netzschalter.
+        - >-
+          Warten Sie, bis Windows und der Clusterdienst gestartet sind. Der Knotenstatus wechselt von
+          „Inaktiv“ über „Tritt bei“ zu „Aktiv“.
+        - >-
+          Belassen Sie EVS1 auf dem aktuellen Knoten. Das Zurückverschieben würde eine weitere Minute
+          Ausfallzeit verursachen.
 lessons:
-  - Der Cluster hat auf den Ausfall in etwa einer Viertelminute reagiert; der größte Teil der Unterbrechung war der Start von Exchange auf {taker:power-loss|dem anderen Knoten}.
-  - Beide Stecker von {hit:power-loss|einem Knoten} wurden gezogen. Zwei Netzteile an zwei Zuführungen überstehen ein totes Netzteil oder eine tote Zuführung, das nicht; hier hat der zweite Knoten die Mail gerettet.
-  - Zwei Netzteile, zwei unabhängige Netzwerke und zwei Pfade zum Speicher sind für die Ausfälle, die ein Knoten selbst übersteht, ohne Failover.
-  - Ein Failover ist nur die halbe Arbeit. Bis der zweite Knoten zurück ist, hält der nächste Ausfall alle auf.
+  - >-
+    Der Cluster hat nach etwa 15 Sekunden auf den Ausfall reagiert. Der größte Teil der Ausfallzeit entfiel
+    auf den Start von Exchange auf {taker:power-loss|dem verbleibenden Knoten}.
+  - >-
+    Redundante Netzteile schützen vor dem Ausfall eines Netzteils oder Stromkreises. Hier wurden an
+    {hit:power-loss|einem Knoten} beide Stromkabel abgezogen, sodass der andere Knoten übernehmen musste.
+  - >-
+    Mit redundanten Netzteilen, Netzwerken und Speicherpfaden übersteht ein Knoten viele Komponentenausfälle
+    ohne Failover.
+  - >-
+    Reparieren Sie den ausgefallenen Knoten nach einem Failover umgehend. Bis dahin ist der verbleibende
+    Knoten ein Single Point of Failure.

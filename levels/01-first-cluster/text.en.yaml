@@ -1,20 +1,18 @@
-title: First cluster
-summary: Wire two servers, build the cluster and its first Exchange virtual server, and live through a failure.
+title: Build your first cluster
+summary: Cable two servers, build a cluster with an Exchange Virtual Server, and recover from a node failure.
 briefing:
   - >-
-    Wednesday, nine o'clock. Two new servers hang in rack A beside a storage array; Windows Server 2003, Enterprise
-    Edition, is on both, and nothing is plugged in. The switch, the power and the domain controller are in place.
+    Situation: It is 9:00 AM on Wednesday, and 500 users need email today. Two new servers and a storage array
+    are mounted in rack A but are not cabled. Windows Server 2003, Enterprise Edition, is installed on both
+    servers. The switch, power feeds, and domain controller are ready.
   - >-
-    Five hundred people are to get their mail from here today, from one Exchange virtual server that either of the two
-    nodes can carry. Wire the nodes and the array, prepare Windows, build the cluster, install Exchange on both nodes,
-    and bring the virtual server online. From each node two paths lead to the array, HBA1 and HBA2 to its controllers A
-    and B, and whatever has two power supplies can draw from two feeds, PDU-A and UPS-A: how you use them is your choice.
+    Task: Cable the hardware, configure Windows, and build an active/passive cluster. Install Exchange on both
+    nodes and bring an Exchange Virtual Server (EVS) online. A failure will occur after users connect, and the
+    cluster must fail over automatically. Find the cause and restore redundancy by the end of the workday.
   - >-
-    Then it will be tried in earnest: some time after the users are connected, something will fail. The cluster has to
-    catch the mail by itself. You have to see what is missing and make it whole again, before the working day is over.
-  - >-
-    What counts is what the users suffer: every minute that somebody is without mail. Nobody counts before the virtual
-    server is online for the first time, so take the time that a good build needs.
+    Constraints: Two power feeds are available: PDU-A and UPS-A. Each node has two host bus adapters, HBA1 and
+    HBA2, for connecting to array controllers A and B. Your score is based on downtime. Downtime is not
+    counted until the EVS first comes online, so you can build the cluster carefully.
 plan:
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
   - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, gateway 10.1.0.1" }
@@ -22,91 +20,143 @@ plan:
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
   - { label: Private network, value: "192.168.10.0, mask 255.255.255.0, no gateway, no DNS server" }
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
-  - { label: Service account, value: "svc-cluster, a password of your choice" }
-  - { label: Quorum disk, value: "disk 1, 1 GB, letter Q" }
-  - { label: Exchange disk, value: "disk 2, 100 GB, letter S" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
+  - { label: Service account, value: "svc-cluster, with a password of your choice" }
+  - { label: Quorum disk, value: "Disk 1, 1 GB, drive Q" }
+  - { label: Exchange disk, value: "Disk 2, 100 GB, drive S" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
 objectives:
   cluster:
-    title: A cluster of two nodes is running
+    title: Build a two-node cluster
     steps:
-      power: Power from two feeds for nodes and array
-      networks: Two network cables in each node
-      storage: Two cables from each node to the array
-      first-addresses: Two addresses on the first node
-      disks: Shared disks formatted
-      account: An account for the Cluster service
-      first-node: The cluster with its first node
-      addresses: Two addresses on the second node
-      second-node: The second node in the cluster
+      power: Connect the nodes and array to both power feeds
+      networks: Connect both networks to each node
+      storage: Connect each node to both array controllers
+      first-addresses: Set both IP addresses on the first node
+      disks: Format the shared disks
+      account: Create the Cluster service account
+      first-node: Create the cluster on the first node
+      addresses: Set both IP addresses on the second node
+      second-node: Add the second node
     hints:
-      - A node needs power, a way to the users, a way of its own to the other node, and the shared disks. What of that is still missing, and which lights are dark?
       - >-
-        Give both nodes static addresses on the public and the private connection. Initialize and format the disks on one
-        node only. Create an account for the service. Then Cluster Administrator creates the cluster and adds the second node.
-      - - "Power: of the two supplies of NODE1, NODE2 and ARRAY1 one goes into PDU-A and one into UPS-A."
-        - "Network: NIC1 of both nodes into LAN-SW1, NIC2 to NIC2 with a heartbeat cable."
-        - "Storage: HBA1 and HBA2 of each node into controllers A and B of ARRAY1."
-        - Choose “Front” below the room and press the power button of NODE1, not yet that of NODE2.
-        - On the screen of NODE1 open Network Connections and give both connections the addresses of the plan.
-        - In Disk Management initialize both disks and format disk 1 as Q and disk 2 as S.
-        - In Active Directory Users and Computers create the user svc-cluster.
-        - In Cluster Administrator choose “Create new cluster” and use the names of the plan.
-        - Now switch NODE2 on and give it its addresses.
-        - In Cluster Administrator on NODE1 choose “File”, “New”, “Node”, and add NODE2.
+        Each node needs power, a public network for clients, a private network for heartbeats, and access to
+        the shared disks. Check the LEDs to see which connections are missing.
+      - >-
+        Assign static IP addresses to the public and private connections on each node. Initialize and format
+        the shared disks from only one node, and create the Cluster service account. Then use Cluster
+        Administrator to create the cluster and add the second node.
+      - - On NODE1, NODE2, and ARRAY1, connect one power supply to PDU-A and the other to UPS-A.
+        - Connect NIC1 on each node to LAN-SW1. Connect the two NIC2 ports with a crossover cable.
+        - Connect each node to ARRAY1, using HBA1 for controller A and HBA2 for controller B.
+        - Select “Front” below the rack, and then press the power button on NODE1. Leave NODE2 off for now.
+        - >-
+          On NODE1, open Network Connections and configure both connections with the values listed under
+          “Names and addresses”.
+        - In Disk Management, initialize both disks. Format disk 1 as drive Q and disk 2 as drive S.
+        - In Active Directory Users and Computers, create the svc-cluster user account.
+        - >-
+          In Cluster Administrator, select “Create new cluster” and enter the values listed under “Names and
+          addresses”.
+        - Turn on NODE2 and configure its IP addresses.
+        - In Cluster Administrator on NODE1, select “File” > “New” > “Node” and add NODE2.
   msdtc:
-    title: The Distributed Transaction Coordinator is online
+    title: Set up the Distributed Transaction Coordinator
     hints:
-      - Exchange Setup asks for one service that has to be a cluster resource first.
-      - Create a resource of the type Distributed Transaction Coordinator in the Cluster Group. It needs a name and a disk to depend on.
-      - - In Cluster Administrator right-click Cluster Group, New, Resource.
-        - Name MSDTC, type Distributed Transaction Coordinator, both nodes as possible owners, dependencies Cluster Name and Disk Q.
-        - Then bring it online.
+      - Exchange Setup requires a specific Windows service to be running as a cluster resource.
+      - >-
+        Create a Distributed Transaction Coordinator resource in the Cluster Group. The resource must depend
+        on a network name and a disk.
+      - - In Cluster Administrator, right-click Cluster Group and select “New” > “Resource”.
+        - >-
+          Create a Distributed Transaction Coordinator resource named MSDTC. Keep both nodes as possible
+          owners, and add Cluster Name and Disk Q as dependencies.
+        - Bring the MSDTC resource online.
   exchange:
-    title: Exchange is installed on both nodes
+    title: Install Exchange on both nodes
     hints:
-      - A node without the program files cannot carry the virtual server, even though the cluster would try.
       - >-
-        Run Exchange Setup on one node, wait until it is done, then run it on the other. The files belong on the local drive.
-        Setup names the Windows components that it does not find; add them before you go on.
-      - - On the desktop of NODE1 open “Start”, “Exchange CD”, “Setup”.
-        - Choose Microsoft Exchange, Messaging and Collaboration Services and System Management Tools, leave the path on drive C, confirm the message about the cluster-aware version.
-        - When it is finished, do the same on NODE2; but first open “Start”, “Control Panel”, “Add or Remove Programs” there and add the SMTP Service and the NNTP Service.
+        A node can host the virtual server only if Exchange is installed on it. The cluster does not check
+        this requirement before a failover.
+      - >-
+        Run Exchange Setup on one node at a time, and install the program files on the local drive. If Setup
+        reports missing Windows components, add them before you continue.
+      - - On NODE1, select “Start” > “Exchange CD” > “Setup”.
+        - >-
+          Under Microsoft Exchange, select Messaging and Collaboration Services and System Management Tools.
+          Keep the installation path on drive C, and confirm that you want to install the cluster-aware
+          version.
+        - >-
+          On NODE2, select “Start” > “Control Panel” > “Add or Remove Programs” and add the SMTP and NNTP
+          services.
+        - When Setup finishes on NODE1, run it on NODE2 with the same options.
   mail:
-    title: The virtual server is online and the users have mail
+    title: Create EVS1 and bring it online
     steps:
-      name: EVS1 with address and name online
-      attendant: The System Attendant of EVS1 online
-      store: The Information Store online
+      name: Bring the IP address and network name online
+      attendant: Bring the System Attendant online
+      store: Bring the Information Store online
     hints:
-      - A virtual server is a group with an address, a name, a disk, and the one resource that creates all others.
       - >-
-        Create a group EVS1 with IP Address and Network Name, move the data disk into it, bring it online; then create the
-        System Attendant, which depends on the name and the disk, and bring the group online again.
-      - - In Cluster Administrator choose “New”, “Group”, and name it EVS1.
-        - "Choose “New”, “Resource”: EVS1 IP Address (10.1.0.31, mask 255.255.0.0, network Public, no dependency)."
-        - "Choose “New”, “Resource”: EVS1 Network Name (name EVS1, depends on the address)."
-        - Move Disk S from its own group into EVS1.
-        - Bring EVS1 online.
-        - "Choose “New”, “Resource”: EVS1 System Attendant (depends on name and disk, data directory S:\\Exchsrvr)."
-        - Bring EVS1 online.
+        An Exchange Virtual Server is a group that contains an IP address, a network name, a disk, and the
+        System Attendant. When you create the System Attendant, the other Exchange resources are added
+        automatically.
+      - >-
+        Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
+        group and bring the group online. Then create the System Attendant resource, which depends on the
+        network name and the disk.
+      - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
+        - >-
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
+        - >-
+          Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
+          enter EVS1 as the network name.
+        - Right-click Disk S and select “Change Group” > EVS1.
+        - Bring the EVS1 group online.
+        - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
+        - >-
+          Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
+          Group, and use S:\Exchsrvr as the data directory.
+        - Bring the group online again to start the Exchange resources.
   survive:
-    title: The users have mail in spite of the failure
+    title: Survive a server failure
     hints:
-      - Watch the users without mail. What does the group do by itself?
-      - Look in Cluster Administrator at the owner of EVS1 and in Event Viewer of {taker:power-loss|the surviving node} at 1135 and 1153.
-      - - "If both nodes were sound, nothing needs to be done: the surviving node takes quorum and group and starts Exchange."
-        - If the group has failed, find the resource with the error mark and what it lacks on this node, then bring the group online.
+      - Watch the number of affected users to see whether the cluster recovers automatically.
+      - >-
+        In Cluster Administrator, check which node owns EVS1. In Event Viewer on {taker:power-loss|the
+        surviving node}, look for events 1135 and 1153.
+      - - >-
+          If both nodes were healthy before the failure, no action is required. The surviving node takes over
+          the quorum disk and the EVS1 group, and then starts Exchange.
+        - >-
+          If EVS1 does not come online, find the failed resource and fix the cause. Then bring the group
+          online.
   redundancy:
-    title: Both nodes are back, one more failure would be survived
+    title: Restore redundancy
     hints:
-      - One node carries everything now. What does the other one lack? The top bar names what stands alone; look at the rear of the rack.
-      - Give {hit:power-loss|the dead node} its power back on two feeds, switch it on, and see whether it rejoins by itself.
-      - - Plug psu1 of {hit:power-loss|the dead node} into a free outlet of PDU-A and psu2 into one of UPS-A and press its power button.
-        - When Windows is up, the Cluster service starts by itself and the node goes from Down to Joining to Up.
-        - "Leave the group where it is: moving it back now would cost the users another minute."
+      - >-
+        One node now hosts all the groups. Check the “At risk” indicator in the top bar, and then inspect the
+        rear of the failed server.
+      - >-
+        Reconnect {hit:power-loss|the failed node} to both power feeds, turn it on, and verify that it rejoins
+        the cluster.
+      - - >-
+          On {hit:power-loss|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power
+          button.
+        - >-
+          Wait for Windows and the Cluster service to start. The node's state changes from Down to Joining and
+          then to Up.
+        - Leave EVS1 on its current node. Moving the group back now would cause another minute of downtime.
 lessons:
-  - The cluster answered the failure in about a quarter of a minute; most of the outage was Exchange starting on {taker:power-loss|the other node}.
-  - Both plugs of {hit:power-loss|a node} were pulled. Two supplies on two feeds survive a dead supply or a dead feed, not that; here it was the second node that saved the mail.
-  - Two supplies, two networks that fail independently and two paths to the storage are for the failures that a node can live through by itself, without a failover.
-  - A failover is only half of the work. Until the second node is back, the next failure stops everybody.
+  - >-
+    The cluster responded to the failure in about 15 seconds. Starting Exchange on {taker:power-loss|the
+    surviving node} accounted for most of the downtime.
+  - >-
+    Redundant power supplies protect against the loss of one power supply or feed. In this case, both power
+    cables on {hit:power-loss|one node} were unplugged, so the other node had to take over.
+  - >-
+    Redundant power supplies, networks, and storage paths allow a node to survive many component failures
+    without a failover.
+  - >-
+    After a failover, repair the failed node promptly. Until it rejoins the cluster, the surviving node is a
+    single point of failure.

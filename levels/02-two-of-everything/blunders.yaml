@@ -1,11 +1,11 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The servers have two feeds, the disks have one: the mail goes with the array.
+  # The array still has only one power feed, so it goes down when PDU-A fails.
   - id: forgets-the-array
     leaveOut: [array-feed]
     expect: { outcome: lost, unmet: [redundancy, survive] }
 
-  # "I only move it to the better outlet": the only plug of the owning node is pulled in office hours.
+  # The active node's only power cable is moved to another outlet during business hours.
   - id: moves-the-only-plug
     insert:
       - after: start
@@ -15,7 +15,7 @@ blunders:
           - { wait: 5s, do: { type: pressPowerButton, device: NODE1 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 20 } }
 
-  # The same with the array: both nodes lose quorum and data, and both services stop (Q-46).
+  # The array's only power cable is moved. Both nodes lose the disks, and the Cluster service stops (Q-46).
   - id: moves-the-plug-of-the-array
     insert:
       - after: start

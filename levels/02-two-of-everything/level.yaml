@@ -29,7 +29,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Wired so that it works: one feed, one path (L-64, L-65). The network team's devices hang on the UPS.
+# Each node has one power feed and one storage path (L-64, L-65). The switch and DC1 use the UPS.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -72,7 +72,7 @@ objectives:
     need: { kind: faultSurvived, fault: feed-lost }
     after: [redundancy]
 
-# The power strip goes with everything that lives on it alone (F-28, L-65).
+# Every device that is powered only by PDU-A goes down (F-28, L-65).
 faults:
   - id: feed-lost
     kind: switch

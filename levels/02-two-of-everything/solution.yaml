@@ -1,4 +1,4 @@
-# Everything that lives on one feed or one path gets its second one; nobody is cut off for it.
+# Add the second power feeds and storage paths without causing downtime.
 steps:
   - { name: feeds, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
   - { name: feeds, do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: UPS-A/out4 } }

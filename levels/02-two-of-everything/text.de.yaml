@@ -1,40 +1,53 @@
-title: Alles zweimal
-summary: Ein Cluster, der läuft, hängt an einem Stromkreis und einem Pfad. Geben Sie ihm den zweiten, während vierzig Menschen arbeiten.
+title: Strom und Speicherpfade absichern
+summary: >-
+  Ein Cluster nutzt nur einen Stromkreis und einen Speicherpfad pro Knoten. Schaffen Sie Redundanz, während 40
+  Benutzer weiterarbeiten.
 briefing:
   - >-
-    Freitag, halb neun. Der Cluster MAILCLUS trägt die Mail einer Niederlassung mit vierzig Menschen und hat sie noch nie warten lassen. Wer
-    ihn verkabelt hat, war in Eile: Alle Server und das Speichersystem hängen an einer Steckdosenleiste, und jeder Knoten
-    erreicht die Datenträger über ein einziges Kabel.
+    Situation: Es ist Freitag, 8:30 Uhr. Der Cluster MAILCLUS versorgt eine Niederlassung mit 40 Benutzern und
+    ist noch nie ausgefallen. Beide Knoten und das Speichersystem sind jedoch ausschließlich an die
+    Steckdosenleiste PDU-A angeschlossen, und jeder Knoten hat nur einen Speicherpfad. Ein Elektriker hat
+    Schmorspuren an der Zuleitung von PDU-A entdeckt. Sie könnte noch heute Vormittag ausfallen.
   - >-
-    Der Elektriker hat Schmorspuren an der Zuleitung von PDU-A gesehen. Irgendwann heute Vormittag kann sie ausfallen. Im
-    selben Rack steht eine USV mit freien Ausgängen, Server und Speichersystem haben je ein zweites Netzteil, und der zweite
-    Controller des Speichersystems ist unbenutzt.
+    Aufgabe: Legen Sie Stromversorgung und Speicherpfade redundant aus, bevor PDU-A ausfällt. Die USV im Rack
+    hat freie Ausgänge. Die Knoten und das Speichersystem verfügen über je ein zweites Netzteil. Auch der
+    zweite Speichercontroller ist noch frei.
   - >-
-    Bringen Sie in Ordnung, was nur einmal da ist, damit die Leiste ausfallen kann, ohne dass jemand es merkt. Es wird
-    gearbeitet: Was Sie herausziehen, und sei es nur kurz, können die Benutzer spüren.
+    Vorgaben: Sie arbeiten im laufenden Betrieb. Schon das kurze Abziehen eines Kabels kann einen Ausfall
+    verursachen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1" }
-  - { label: Erster Stromkreis, value: "PDU-A, die Steckdosenleiste" }
-  - { label: Zweiter Stromkreis, value: "UPS-A, die Ausgänge OUT3 bis OUT6 sind frei" }
-  - { label: Speichersystem, value: "ARRAY1, Controller A: A0 und A1, Controller B: B0 und B1" }
+  - { label: Erster Stromkreis, value: "PDU-A (Steckdosenleiste)" }
+  - { label: Zweiter Stromkreis, value: "UPS-A, freie Ausgänge OUT3 bis OUT6" }
+  - { label: Speichersystem, value: "ARRAY1, Anschlüsse A0 und A1 (Controller A), B0 und B1 (Controller B)" }
 objectives:
   redundancy:
-    title: Nichts ist mehr nur einmal da
+    title: Redundanz herstellen
     hints:
-      - Die obere Leiste nennt, was gefährdet ist. Welche Stecker fehlen an der Rückseite des Racks?
-      - Jedes Gerät mit zwei Netzteilen will sie an zwei Stromkreisen haben; jeder Knoten will über beide Controller des Speichersystems zu den Datenträgern kommen.
-      - - Stecken Sie PSU2 von NODE1, NODE2 und ARRAY1 in UPS-A.
-        - Stecken Sie HBA2 von NODE1 in B0 und HBA2 von NODE2 in B1 von ARRAY1.
-        - Dafür muss nichts herausgezogen und nichts ausgeschaltet werden.
+      - >-
+        Die Anzeige „Gefährdet“ in der oberen Leiste zeigt, wo Redundanz fehlt. Suchen Sie auf der Rückseite
+        des Racks nach ungenutzten Anschlüssen.
+      - >-
+        Schließen Sie Geräte mit zwei Netzteilen an zwei getrennte Stromkreise an. Außerdem benötigt jeder
+        Knoten je einen Pfad zu beiden Speichercontrollern.
+      - - Lassen Sie alle Geräte eingeschaltet und alle vorhandenen Kabel angeschlossen.
+        - Schließen Sie bei NODE1, NODE2 und ARRAY1 jeweils PSU2 an UPS-A an.
+        - Verbinden Sie HBA2 von NODE1 mit Anschluss B0 und HBA2 von NODE2 mit Anschluss B1 an ARRAY1.
   survive:
-    title: Die Steckdosenleiste ist ausgefallen, und die Benutzer haben weiter Mail
+    title: Ausfall der Steckdosenleiste überstehen
     hints:
-      - Ist das erste Ziel erreicht, bleibt nichts zu tun als zu warten.
-      - Lassen Sie die Zeit bis zum nächsten Ereignis laufen. Wenn die Leiste dunkel ist, sehen Sie sich die Anzeigen der Netzteile an.
-      - - Stellen Sie das Tempo auf das nächste Ereignis oder auf sechzigfach, bis PDU-A ausfällt.
-        - Server und Speichersystem laufen an UPS-A weiter.
+      - Wenn Sie das erste Ziel erreicht haben, sind keine weiteren Maßnahmen nötig.
+      - Spulen Sie zum nächsten Ereignis vor. Prüfen Sie nach dem Ausfall von PDU-A die LEDs der Netzteile.
+      - - Wählen Sie „Nächstes Ereignis“ oder die Geschwindigkeit 60× und warten Sie, bis PDU-A ausfällt.
+        - Prüfen Sie, ob die Knoten und das Speichersystem weiterhin über UPS-A versorgt werden.
 lessons:
-  - Ein zweites Netzteil schützt nur, wenn es an einem zweiten Stromkreis hängt. Zwei Stecker in einer Leiste sind ein Stecker.
-  - Das Speichersystem gehört zum Cluster. Server, die ohne ihre Datenträger weiterlaufen, tragen keine Mail.
-  - Um etwas einen zweiten Weg zu geben, muss man ihm nichts nehmen. Hinzufügen ist sicher; Umstecken ist ein Ausfall.
+  - >-
+    Schließen Sie redundante Netzteile an getrennte Stromkreise an. Eine gemeinsame Steckdosenleiste ist ein
+    Single Point of Failure.
+  - >-
+    Auch das Speichersystem benötigt eine redundante Stromversorgung, da Exchange ohne die gemeinsamen
+    Datenträger nicht läuft.
+  - >-
+    Ein zweites Stromkabel oder einen zweiten Speicherpfad können Sie ohne Ausfallzeit ergänzen. Das Umstecken
+    der einzigen Verbindung verursacht dagegen einen Ausfall.

@@ -1,40 +1,49 @@
-title: Two of everything
-summary: A cluster that works hangs on one feed and one path. Give it the second ones while forty people work.
+title: Redundant power and storage paths
+summary: >-
+  A production cluster has one power feed and one storage path per node. Add redundancy without interrupting
+  its 40 users.
 briefing:
   - >-
-    Friday, half past eight. The cluster MAILCLUS carries the mail of a branch office, forty people, and has never been a minute late.
-    Whoever wired it was in a hurry: every server and the array hang on one power strip, and each node reaches the disks by
-    one cable.
+    Situation: It is 8:30 AM on Friday. The MAILCLUS cluster serves 40 branch office users and has never had
+    an outage. However, both nodes and the storage array share one power strip, PDU-A, and each node has only
+    one storage path. An electrician found scorch marks on the outlet that supplies PDU-A and warns that it
+    could fail this morning.
   - >-
-    The electrician has seen scorch marks at the socket of PDU-A. Some time this morning it may go. There is a UPS in the
-    same rack with free outlets, the servers and the array have a second power supply each, and the second controller of
-    the array is idle.
-  - >-
-    Put right what stands alone, so that the strip may fail without anybody noticing. People are working: what you pull
-    out, even for a moment, they may feel.
+    Task: Eliminate these single points of failure before PDU-A loses power. The UPS in the rack has free
+    outlets, and the nodes and the array each have a second power supply. The array's second controller is
+    also unused.
+  - "Constraints: The cluster is in use. Unplugging a cable, even briefly, can cause an outage."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, on NODE1" }
-  - { label: First feed, value: "PDU-A, the power strip" }
-  - { label: Second feed, value: "UPS-A, outlets OUT3 to OUT6 are free" }
-  - { label: Array, value: "ARRAY1, controller A: A0 and A1, controller B: B0 and B1" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1" }
+  - { label: First power feed, value: "PDU-A (power strip)" }
+  - { label: Second power feed, value: "UPS-A, free outlets OUT3 to OUT6" }
+  - { label: Storage array, value: "ARRAY1, ports A0 and A1 (controller A), B0 and B1 (controller B)" }
 objectives:
   redundancy:
-    title: Nothing stands alone any more
+    title: Eliminate the single points of failure
     hints:
-      - The top bar names what is at risk. Which plugs are missing at the rear of the rack?
-      - Each device with two power supplies wants them on two feeds; each node wants a way to the disks through either controller of the array.
-      - - Plug PSU2 of NODE1, NODE2 and ARRAY1 into UPS-A.
-        - Plug HBA2 of NODE1 into B0 and HBA2 of NODE2 into B1 of ARRAY1.
-        - Nothing has to be pulled out and nothing has to be switched off for that.
+      - >-
+        The “At risk” indicator in the top bar shows where redundancy is missing. Check the rear of the rack
+        for unused ports.
+      - >-
+        If a device has two power supplies, connect them to different feeds. Each node also needs a path to
+        each array controller.
+      - - Leave all devices running and all existing cables connected.
+        - On NODE1, NODE2, and ARRAY1, connect PSU2 to UPS-A.
+        - Connect HBA2 on NODE1 to port B0 on ARRAY1. Connect HBA2 on NODE2 to port B1.
   survive:
-    title: The power strip has failed and the users still have mail
+    title: Survive a power strip failure
     hints:
-      - If the first objective is met, there is nothing left to do but to wait.
-      - Let time pass to the next event. When the strip is dark, look at the lights of the power supplies.
-      - - Set the pace to the next event, or to sixty times, until PDU-A fails.
-        - Servers and array go on from UPS-A.
+      - If you have met the first objective, no further action is required.
+      - Skip ahead to the next event. After PDU-A fails, check the power supply LEDs.
+      - - Select “Next event” or set the speed to 60×, and wait for PDU-A to fail.
+        - Verify that the nodes and the array keep running on power from UPS-A.
 lessons:
-  - A second power supply protects only when it hangs on a second feed. Two plugs in one strip are one plug.
-  - The array is part of the cluster. Servers that live on without their disks carry no mail.
-  - To give something its second way nothing has to be taken from it. Adding is safe; moving is an outage.
+  - >-
+    Connect redundant power supplies to separate feeds. If they share a power strip, the strip is a single
+    point of failure.
+  - The storage array also needs redundant power, because Exchange cannot run without its shared disks.
+  - >-
+    You can add a second power cable or storage path without downtime. Moving a device's only connection
+    causes an outage.

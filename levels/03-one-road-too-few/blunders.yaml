@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The other network is opened instead: now clients may use the heartbeat cable, and the heartbeats still have one road.
+  # The role of the wrong network is changed, so heartbeats still have only one path.
   - id: the-other-network
     leaveOut: [role, order]
     insert:
@@ -9,7 +9,7 @@ blunders:
           - { do: { type: setNetworkProperties, network: Private, role: all } }
     expect: { outcome: lost, unmet: [redundancy, cable, node] }
 
-  # "Let us see whether it works", again and again: there and home once costs no medal, the third move does.
+  # The group is moved three times. Only the first round trip counts as a failover test.
   - id: tries-it
     insert:
       - after: order
@@ -19,8 +19,8 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 900 } }
 
-  # The role of the network on which the mail is served is changed for trying: to the cluster alone it is refused (W-43), so
-  # somebody pulls the cable of the owning node to see what the roles do, and then sends the mail to and fro.
+  # Making Public internal-only is rejected (W-43). The trainee then unplugs the active node's network cable
+  # and moves EVS1 repeatedly.
   - id: pulls-to-see
     insert:
       - after: order

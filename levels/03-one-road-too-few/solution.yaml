@@ -1,4 +1,4 @@
-# Heartbeats get a second road; then the cluster needs nobody any more.
+# Enable heartbeats on Public. The cluster then handles both faults automatically.
 steps:
   - { name: role, do: { type: setNetworkProperties, network: Public, role: all } }
   - { name: order, do: { type: setNetworkPriority, networks: [Private, Public] } }

@@ -1,46 +1,76 @@
-title: Eine Straße zu wenig
-summary: Die Taktsignale haben ein einziges Kabel. Finden Sie heraus, warum das andere Netzwerk nicht hilft, und ändern Sie es, bevor das Kabel ausfällt.
+title: Taktsignale redundant übertragen
+summary: >-
+  Die Taktsignale laufen über ein einziges Kabel. Ermitteln Sie, warum der Cluster das zweite Netzwerk nicht
+  nutzt, und beheben Sie den Fehler, bevor das Kabel ausfällt.
 briefing:
   - >-
-    Dienstag, zehn Uhr. Der Cluster MAILCLUS trägt dreihundert Menschen, jedes Gerät hat seinen zweiten Stromkreis, jeder
-    Knoten seinen zweiten Pfad, und doch meldet die obere Leiste, dass etwas nur einmal da ist. Die Verkabelung ist diesmal
-    unschuldig.
+    Situation: Es ist Dienstag, 10:00 Uhr. Der Cluster MAILCLUS versorgt 300 Benutzer. Stromversorgung und
+    Speicherpfade sind redundant, dennoch meldet die obere Leiste ein Risiko. Die beiden Clusternetzwerke sind
+    jeweils nur für eine Art von Datenverkehr konfiguriert. Das Taktsignalkabel verläuft über einen Flur, der
+    heute gereinigt wird. Danach sind Elektroarbeiten geplant.
   - >-
-    Der Cluster kennt zwei Netzwerke. Wer ihn eingerichtet hat, gab jedem genau eine Aufgabe und fand das ordentlich. Das
-    Taktsignalkabel liegt quer über einem Gang, der heute gereinigt wird, und später kommt noch der Elektriker.
-  - >-
-    Geben Sie den Taktsignalen eine zweite Straße. Wenn Sie es gut machen, kommt der Cluster ohne Sie durch den Tag.
+    Aufgabe: Richten Sie einen zweiten Netzwerkpfad für die Taktsignale ein, damit der Cluster die heutigen
+    Störungen ohne Eingriff übersteht.
+  - "Vorgaben: Die Verkabelung ist korrekt und muss nicht geändert werden."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, über LAN-SW1" }
-  - { label: Privates Netzwerk, value: "192.168.10.0, Maske 255.255.255.0, ein Crossover-Kabel" }
+  - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Switch LAN-SW1" }
+  - { label: Privates Netzwerk, value: "192.168.10.0, Maske 255.255.255.0, Crossover-Kabel" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1" }
 objectives:
   redundancy:
-    title: Die Taktsignale haben zwei Straßen
+    title: Taktsignale in beiden Netzwerken zulassen
     hints:
-      - Wie viele der Netzwerke dürfen tragen, was die Knoten einander sagen? Die Clusterverwaltung weiß es von jedem.
-      - Ein Netzwerk hat eine Rolle. Eines, das nur Clients offensteht, trägt keine Taktsignale; eines, das für alles offen ist, trägt beides.
-      - - Öffnen Sie in der Clusterverwaltung Clusterkonfiguration, Netzwerke.
-        - Rechtsklick auf Public, Eigenschaften, und wählen Sie „Alle Kommunikationen (gemischtes Netzwerk)“.
-        - Lassen Sie Private allein dem Cluster.
-        - Öffnen Sie dann die Eigenschaften des Clusters, Netzwerkpriorität, und sehen Sie nach, dass Private an erster Stelle steht.
+      - >-
+        Prüfen Sie in der Clusterverwaltung, welche Netzwerke für die interne Clusterkommunikation aktiviert
+        sind.
+      - >-
+        Die Netzwerkrolle legt fest, welcher Datenverkehr zulässig ist. Anders als ein reines Clientnetzwerk
+        überträgt ein gemischtes Netzwerk auch Taktsignale.
+      - - Erweitern Sie in der Clusterverwaltung „Clusterkonfiguration“ > „Netzwerke“.
+        - Öffnen Sie die Eigenschaften von Public und wählen Sie „Alle Kommunikationen (gemischtes Netzwerk)“.
+        - Verwenden Sie das Netzwerk Private weiterhin nur für die interne Clusterkommunikation.
+        - >-
+          Öffnen Sie die Clustereigenschaften. Stellen Sie auf der Registerkarte „Netzwerkpriorität“ sicher,
+          dass Private an erster Stelle steht.
   cable:
-    title: Das Taktsignalkabel ist ausgefallen, und niemand hat es gemerkt
+    title: Ausfall des Taktsignalkabels überstehen
     hints:
-      - Haben die Taktsignale zwei Straßen, ist nichts zu tun. Lassen Sie die Zeit laufen.
-      - Sehen Sie danach in das Protokoll von NODE2, nach 1123 und 1130, und danach, was dort nicht steht.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Beide Knoten bleiben Mitglieder, weil nun Public die Taktsignale trägt.
-        - Hat ein Knoten dennoch seinen Dienst beendet, stecken Sie das Kabel wieder ein und starten Sie den Dienst.
+      - >-
+        Wenn beide Netzwerke Taktsignale übertragen, müssen Sie nicht eingreifen. Warten Sie, bis das Kabel
+        ausfällt.
+      - >-
+        Suchen Sie nach dem Ausfall im Systemprotokoll von NODE2 nach den Ereignissen 1123 und 1130. Ein
+        Knotenausfall sollte dort nicht verzeichnet sein.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - >-
+          Prüfen Sie, ob beide Knoten im Cluster bleiben. Die Taktsignale laufen jetzt nur noch über das
+          Netzwerk Public.
+        - >-
+          Falls der Clusterdienst auf einem Knoten beendet wurde, schließen Sie das Kabel wieder an und
+          starten Sie den Dienst.
   node:
-    title: "{hit:node-lost|Der Knoten mit der Mail} ist ausgefallen, und die Benutzer haben wieder Mail"
+    title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
-      - Ein Knoten, der bis eben Mitglied war, weiß alles, was er zum Übernehmen braucht.
-      - Beobachten Sie EVS1 in der Clusterverwaltung von {taker:node-lost|dem überlebenden Knoten}.
-      - - Waren beide Knoten aktiv, ist nichts zu tun.
-        - Hatte der überlebende seinen Dienst vorher beendet, starten Sie ihn und schalten Sie EVS1 online.
+      - >-
+        Solange der passive Knoten Mitglied des Clusters ist, verfügt er über die aktuelle Konfiguration und
+        kann die Gruppen übernehmen.
+      - >-
+        Öffnen Sie die Clusterverwaltung auf {taker:node-lost|dem verbleibenden Knoten} und beobachten Sie das
+        Failover von EVS1.
+      - - Wenn vor dem Ausfall beide Knoten aktiv waren, müssen Sie nicht eingreifen.
+        - >-
+          Falls der Clusterdienst auf dem verbleibenden Knoten beendet ist, starten Sie den Dienst und
+          schalten Sie EVS1 online.
 lessons:
-  - Mit einer einzigen Straße für Taktsignale sieht der Verlust eines Kabels wie der Verlust eines Knotens aus. Das Quorum entscheidet dann, wer bleibt, und ein gesunder Knoten fehlt.
-  - Ein öffentliches Netzwerk, das für alle Kommunikationen offen ist, kostet nichts und ist die zweite Straße. Das private steht in der Priorität vorn und bleibt intern.
-  - Die Netzwerkpriorität des Clusters und die Bindungsreihenfolge der Adapter in Windows sind zwei Listen, und sie sind gegenläufig.
+  - >-
+    Mit nur einem Taktsignalnetzwerk kann der Cluster einen Kabeldefekt nicht von einem Knotenausfall
+    unterscheiden. Der Knoten ohne Quorum scheidet dann aus, obwohl er intakt ist.
+  - >-
+    Als gemischtes Netzwerk bietet das öffentliche Netzwerk ohne Mehrkosten einen zweiten Pfad für
+    Taktsignale. Reservieren Sie das private Netzwerk für die interne Kommunikation und weisen Sie ihm die
+    höchste Priorität zu.
+  - >-
+    Die Netzwerkpriorität des Clusters und die Bindungsreihenfolge in Windows sind getrennte Einstellungen.
+    Bei der Priorität gehört das private Netzwerk an die erste Stelle, bei der Bindungsreihenfolge das
+    öffentliche.

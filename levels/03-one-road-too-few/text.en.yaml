@@ -1,45 +1,60 @@
-title: One road too few
-summary: Heartbeats have a single cable to travel on. Find out why the other network is no help, and change it before the cable goes.
+title: Redundant heartbeat networks
+summary: >-
+  Cluster heartbeats depend on a single cable. Find out why the cluster is not using its other network, and
+  fix the problem before the cable fails.
 briefing:
   - >-
-    Tuesday, ten o'clock. The cluster MAILCLUS carries three hundred people, every device has its second feed, every node its
-    second path, and still the top bar says that something stands alone. The wiring is innocent this time.
+    Situation: It is 10:00 AM on Tuesday. The MAILCLUS cluster serves 300 users. Its power feeds and storage
+    paths are redundant, but the top bar still reports a risk. The cluster has two networks, each configured
+    for only one type of traffic. The heartbeat cable runs across a hallway that will be cleaned today, and
+    electrical work is scheduled afterward.
   - >-
-    The cluster knows two networks. Whoever set it up gave each of them one job, and thought that this was tidy. The heartbeat
-    cable lies across a corridor that is being cleaned today, and later the electrician comes back.
-  - >-
-    Give the heartbeats a second road. If you do it well, the cluster gets through the rest of the day without you.
+    Task: Provide a second network path for heartbeats so that the cluster can handle today's failures
+    automatically.
+  - "Constraints: The cabling is correct and does not need to be changed."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, through LAN-SW1" }
-  - { label: Private network, value: "192.168.10.0, mask 255.255.255.0, a crossover cable" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, on NODE1" }
+  - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, switch LAN-SW1" }
+  - { label: Private network, value: "192.168.10.0, mask 255.255.255.0, crossover cable" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1" }
 objectives:
   redundancy:
-    title: Heartbeats have two roads
+    title: Enable heartbeats on both networks
     hints:
-      - How many of the networks may carry what the nodes say to each other? Cluster Administrator knows it of each.
-      - A network has a role. One that is open to clients alone carries no heartbeats; one that is open to everything carries both.
-      - - In Cluster Administrator open Cluster Configuration, Networks.
-        - Right-click Public, Properties, and choose “All communications (mixed network)”.
-        - Leave Private to the cluster alone.
-        - Then open the properties of the cluster, “Network Priority”, and see that Private comes first.
+      - In Cluster Administrator, check which networks are enabled for internal cluster communication.
+      - >-
+        A network's role determines which traffic it carries. A client-only network does not carry heartbeats,
+        but a mixed network does.
+      - - In Cluster Administrator, expand “Cluster Configuration” > “Networks”.
+        - Right-click Public, select “Properties”, and then select “All communications (mixed network)”.
+        - Leave the Private network set to internal cluster communications only.
+        - Open the cluster properties. On the “Network Priority” tab, make sure that Private is listed first.
   cable:
-    title: The heartbeat cable has failed and nobody noticed
+    title: Survive a heartbeat cable failure
     hints:
-      - If the heartbeats have two roads, there is nothing to do. Let time pass.
-      - Look into the log of NODE2 afterwards, for 1123 and 1130, and for what is not there.
-      - - Set the pace to the next event.
-        - Both nodes stay members, because Public carries the heartbeats from now on.
-        - If a node has stopped its service all the same, plug the cable in again and start the service.
+      - If both networks carry heartbeats, no action is required. Wait for the cable to fail.
+      - >-
+        After the failure, look for events 1123 and 1130 in the System log on NODE2. The log should not report
+        a node failure.
+      - - Select “Next event” to skip ahead to the failure.
+        - >-
+          Verify that both nodes remain in the cluster. They now exchange heartbeats only over the Public
+          network.
+        - If the Cluster service has stopped on a node, reconnect the cable and start the service.
   node:
-    title: "{hit:node-lost|The node with the mail} has failed and the users have mail again"
+    title: Survive the failure of {hit:node-lost|the active node}
     hints:
-      - A node that was a member until now knows everything that it needs to take over.
-      - Watch EVS1 in Cluster Administrator of {taker:node-lost|the surviving node}.
-      - - Nothing has to be done if both nodes were up.
-        - If the survivor had stopped its service before, start it, and bring EVS1 online.
+      - If the passive node is still a cluster member, it has the current configuration and can take over.
+      - Open Cluster Administrator on {taker:node-lost|the surviving node} and watch EVS1 fail over.
+      - - If both nodes were up before the failure, no action is required.
+        - If the Cluster service is stopped on the surviving node, start the service and bring EVS1 online.
 lessons:
-  - With one road for heartbeats the loss of a cable looks like the loss of a node. The quorum then decides who stays, and one sound node less is left.
-  - A public network that is open to all communications costs nothing and is the second road. The private one comes first in the priority and stays internal.
-  - The cluster's priority of networks and the binding order of the adapters in Windows are two lists, and they are opposite.
+  - >-
+    With only one heartbeat network, the cluster cannot distinguish a cable failure from a node failure.
+    Quorum arbitration then forces a healthy node out of the cluster.
+  - >-
+    Enabling all communications on the public network provides a second heartbeat path at no extra cost.
+    Reserve the private network for internal communication, and give it the highest priority.
+  - >-
+    Cluster network priority and Windows adapter binding order are separate settings. Put the private network
+    first in the priority list, and put the public adapter first in the binding order.

@@ -1,11 +1,11 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The mail is back and the node with the frozen screen is left to itself.
+  # Failover succeeds, but the unresponsive node is never restarted.
   - id: leaves-it-frozen
     leaveOut: [restart]
     expect: { outcome: lost, unmet: [redundancy] }
 
-  # The local drive looks like the simplest place for the data: no other node could carry it (E-32).
+  # A data directory on the local drive is rejected because other nodes cannot access it (E-32).
   - id: data-on-the-local-drive
     insert:
       - after: build
@@ -25,7 +25,7 @@ blunders:
                 dataDirectory: C:\Exchsrvr
     expect: { outcome: won, refused: exchange.dataDirectoryNotShared }
 
-  # Somebody tries whether it moves while two hundred people work. Once is good practice.
+  # A single failover test is good practice and does not affect the medal.
   - id: tries-it
     insert:
       - after: online
@@ -33,7 +33,7 @@ blunders:
           - { untilObjective: mail, wait: 3m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 60 } }
 
-  # And home, and there once more.
+  # The group is moved three times. Only the first round trip counts as a failover test.
   - id: tries-it-thrice
     insert:
       - after: online
@@ -43,7 +43,7 @@ blunders:
           - { wait: 5m, patience: 5m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 600 } }
 
-  # "Just for a moment": the group is taken offline in office hours, and then somebody has a question.
+  # The group is left offline for several minutes during business hours.
   - id: takes-it-offline
     insert:
       - after: online

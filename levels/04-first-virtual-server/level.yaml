@@ -28,7 +28,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths, a heartbeat cable of its own: the wiring is as it should be.
+# The cabling is correct: two power feeds, two storage paths, and a dedicated heartbeat cable.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -83,7 +83,7 @@ objectives:
     need: { kind: redundancyRestored }
     after: [survive]
 
-# Windows of the owning node stops answering: no restart helps, only the button (F-9, N-21).
+# The active node stops responding and must be forced off with the power button (F-9, N-21).
 faults:
   - id: node-hangs
     kind: hang

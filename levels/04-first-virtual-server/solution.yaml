@@ -1,4 +1,4 @@
-# The virtual server resource by resource (E-24 to E-31); after the hang the node is switched off and on by its button.
+# Create the EVS resources (E-24 to E-31). After the failover, power-cycle the unresponsive node.
 steps:
   - name: build
     do: { type: createGroup, group: EVS1, description: First Exchange virtual server, preferredOwners: [] }

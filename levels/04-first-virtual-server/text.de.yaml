@@ -1,58 +1,87 @@
-title: Der erste virtuelle Server
-summary: Der Cluster steht, Exchange ist auf beiden Knoten. Bauen Sie den virtuellen Server aus seinen Teilen, und überstehen Sie einen Knoten, der einfriert.
+title: Virtuellen Exchange-Server anlegen
+summary: >-
+  Erstellen Sie in einem vorhandenen Cluster einen virtuellen Exchange-Server. Nehmen Sie dann einen Knoten
+  wieder in Betrieb, der nicht mehr reagiert.
 briefing:
   - >-
-    Montag, neun Uhr. Zwei Knoten, ein Cluster, Exchange auf beiden, und kein einziges Postfach. In diesem Raum ist nichts
-    kaputt. Was fehlt, ist das, was die Benutzer beim Namen kennen werden.
+    Situation: Es ist Montag, 9:00 Uhr. Der Cluster läuft fehlerfrei, und Exchange ist auf beiden Knoten
+    installiert. Es fehlt noch ein virtueller Exchange-Server für die Postfächer.
   - >-
-    Ein virtueller Exchange-Server ist eine Gruppe: eine Adresse, ein Name, der auf ihr steht, der Datenträger mit den Daten
-    und die eine Ressource, die alle anderen anlegt. Bauen Sie ihn in dieser Reihenfolge. Zweihundert Menschen verbinden
-    sich, sobald er online ist.
+    Aufgabe: Erstellen Sie eine Gruppe für den virtuellen Server. Fügen Sie nacheinander IP-Adresse,
+    Netzwerkname, Datenträger und Systemaufsicht hinzu. Später wird ein Knoten nicht mehr reagieren. Das
+    Failover erfolgt automatisch, den Knoten müssen Sie jedoch selbst neu starten.
   - >-
-    Später antwortet einer der Knoten nicht mehr. Er stirbt nicht; seine Lampen leuchten weiter. Der Cluster weiß, was zu tun
-    ist. Was er nicht kann, ist eine Taste drücken.
+    Vorgaben: Sobald der virtuelle Server online ist, verbinden sich 200 Benutzer. Ab diesem Zeitpunkt zählt
+    jede Unterbrechung als Ausfallzeit.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Gruppe, value: "EVS1" }
-  - { label: Adresse und Name, value: "10.1.0.31, Maske 255.255.0.0, Netzwerk Public; Name EVS1" }
-  - { label: Datenträger, value: "Disk S:, jetzt in einer eigenen Gruppe" }
-  - { label: Gruppen von Exchange, value: "First Administrative Group, First Routing Group" }
+  - { label: IP-Adresse und Name, value: "10.1.0.31, Maske 255.255.0.0, Netzwerk Public; Netzwerkname EVS1" }
+  - { label: Datenträger, value: "Disk S: (derzeit in einer eigenen Gruppe)" }
+  - { label: Exchange-Gruppen, value: "First Administrative Group, First Routing Group" }
   - { label: Datenverzeichnis, value: "S:\\Exchsrvr" }
 objectives:
   mail:
-    title: Der virtuelle Server ist online, und die Benutzer haben Mail
+    title: EVS1 erstellen und online schalten
     steps:
-      name: EVS1 mit Adresse und Name online
-      attendant: Die Systemaufsicht von EVS1 online
-      store: Der Informationsspeicher online
+      name: IP-Adresse und Netzwerknamen online schalten
+      attendant: Systemaufsicht online schalten
+      store: Informationsspeicher online schalten
     hints:
-      - Vier Ressourcen entstehen von Hand, und jede muss da sein, bevor die nächste kommt. Welche hängt von nichts ab?
       - >-
-        „Neu“, „Gruppe“, EVS1. Darin eine IP-Adresse und ein Netzwerkname, der von ihr abhängt. Verschieben Sie Disk S in die
-        Gruppe. Schalten Sie die Gruppe online, bevor Sie die Systemaufsicht anlegen, die von Name und Datenträger abhängt.
-      - - "In der Clusterverwaltung: „Datei“, „Neu“, „Gruppe“, EVS1."
-        - "Wählen Sie „Neu“, „Ressource“: IP-Adresse (10.1.0.31, 255.255.0.0, Public)."
-        - "Wählen Sie „Neu“, „Ressource“: Netzwerkname (hängt von der Adresse ab, Name EVS1)."
-        - Rechtsklick auf Disk S, „Gruppe wechseln“, EVS1.
-        - EVS1 online schalten.
-        - "Wählen Sie „Neu“, „Ressource“: Microsoft Exchange-Systemaufsicht (hängt von Name und Datenträger ab, die Gruppen des Plans, S:\\Exchsrvr)."
-        - EVS1 online schalten.
+        Sie müssen der Gruppe vier Ressourcen hinzufügen. Beginnen Sie mit einer Ressource ohne
+        Abhängigkeiten.
+      - >-
+        Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
+        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
+        und vom Datenträger abhängt.
+      - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
+        - >-
+          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
+          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
+          Public.
+        - >-
+          Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
+          Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
+        - Klicken Sie mit der rechten Maustaste auf Disk S und wählen Sie „Gruppe wechseln“ > EVS1.
+        - Schalten Sie die Gruppe EVS1 online.
+        - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
+        - >-
+          Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
+          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+        - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
-    title: "{hit:node-hangs|Ein Knoten} ist eingefroren, und die Benutzer haben wieder Mail"
+    title: Systemstillstand überstehen ({hit:node-hangs|aktiver Knoten})
     hints:
-      - Der andere Knoten bemerkt, dass nichts mehr zu hören ist. Beobachten Sie, was er mit der Gruppe tut.
-      - Sehen Sie in das Systemprotokoll des anderen Knotens, auf 1135 und was darauf folgt.
-      - - Nichts ist zu tun, wenn der virtuelle Server auf beiden Knoten laufen kann.
-        - Ist er fehlgeschlagen, suchen Sie die Ressource mit dem Fehlerzeichen und prüfen Sie, ob Disk S und alle anderen beiden Knoten gehören dürfen.
+      - >-
+        Wenn die Taktsignale des aktiven Knotens ausbleiben, übernimmt der passive Knoten. Beobachten Sie
+        dabei die Gruppe EVS1.
+      - >-
+        Lesen Sie im Systemprotokoll auf {taker:node-hangs|dem verbleibenden Knoten} das Ereignis 1135 und die
+        nachfolgenden Einträge.
+      - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
+        - >-
+          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource. Prüfen Sie, ob bei Disk S
+          und allen anderen Ressourcen der Gruppe beide Knoten als mögliche Besitzer eingetragen sind.
   redundancy:
-    title: Beide Knoten sind wieder Mitglieder
+    title: Redundanz wiederherstellen
     hints:
-      - Ein eingefrorenes Windows hört keine Bitte um Herunterfahren.
-      - Den Netzschalter eines Servers kann man drücken, und man kann ihn halten.
-      - - Halten Sie den Netzschalter von {hit:node-hangs|dem eingefrorenen Knoten}, bis er aus ist, und drücken Sie ihn dann.
-        - Läuft Windows, tritt sein Dienst dem Cluster von selbst bei.
-        - Lassen Sie die Gruppe, wo sie ist.
+      - Wenn Windows nicht mehr reagiert, lässt es sich nicht regulär herunterfahren.
+      - >-
+        Um das Ausschalten eines Servers zu erzwingen, halten Sie den Netzschalter vier Sekunden lang
+        gedrückt.
+      - - >-
+          Halten Sie den Netzschalter gedrückt, bis sich {hit:node-hangs|der betroffene Knoten} ausschaltet.
+          Drücken Sie den Schalter dann erneut.
+        - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
+        - >-
+          Belassen Sie EVS1 auf dem aktuellen Knoten. Das Verschieben der Gruppe würde zusätzliche Ausfallzeit
+          verursachen.
 lessons:
-  - Die Reihenfolge der Teile ist die ihrer Abhängigkeiten. In derselben kommen sie auch online, jedes Mal.
-  - Die Systemaufsicht entstand von Hand, Informationsspeicher und Protokolle legte sie an. Was wovon abhängt, ist in jedem virtuellen Server gleich.
-  - Ein Knoten, der hängt, ist für die anderen ein toter Knoten, nach denselben wenigen Sekunden. Für den Menschen daneben sieht er lebendig aus.
+  - Die Abhängigkeiten bestimmen, in welcher Reihenfolge Ressourcen erstellt und online geschaltet werden.
+  - >-
+    Beim Erstellen der Systemaufsicht legt Exchange den Informationsspeicher und die Protokollressourcen
+    automatisch an. Deren Abhängigkeiten sind bei allen virtuellen Exchange-Servern gleich.
+  - >-
+    Ein Knoten, der nicht mehr reagiert, gilt im Cluster nach wenigen Sekunden als ausgefallen, auch wenn der
+    Server scheinbar noch läuft.

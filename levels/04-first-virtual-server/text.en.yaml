@@ -1,57 +1,81 @@
-title: The first virtual server
-summary: The cluster stands and Exchange is on both nodes. Build the virtual server from its parts, and live through a node that freezes.
+title: Create an Exchange Virtual Server
+summary: >-
+  Create an Exchange Virtual Server on an existing cluster, and then recover a node that stops responding.
 briefing:
   - >-
-    Monday, nine o'clock. Two nodes, one cluster, Exchange on both of them, and not a single mailbox. Nothing in this room is
-    broken. What is missing is the thing that the users will know by name.
+    Situation: It is 9:00 AM on Monday. The cluster is healthy, and Exchange is installed on both nodes.
+    However, there is no Exchange Virtual Server to host mailboxes yet.
   - >-
-    An Exchange virtual server is a group: an address, a name that stands on it, the disk with the data, and the one resource
-    that makes all the others. Build it in that order. Two hundred people connect as soon as it is online.
+    Task: Create a group for the virtual server. Add an IP address, a network name, the data disk, and the
+    System Attendant, in that order. Later, one node will stop responding. The cluster will fail over
+    automatically, but you must restart that node yourself.
   - >-
-    Later one of the nodes will stop answering. It will not die; its lights will stay on. The cluster knows what to do. What
-    it cannot do is to press a button.
+    Constraints: As soon as the virtual server is online, 200 users will connect. Any interruption after that
+    point counts as downtime.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Group, value: "EVS1" }
-  - { label: Address and name, value: "10.1.0.31, mask 255.255.0.0, network Public; name EVS1" }
-  - { label: Disk, value: "Disk S:, now in a group of its own" }
-  - { label: Groups of Exchange, value: "First Administrative Group, First Routing Group" }
+  - { label: IP address and name, value: "10.1.0.31, mask 255.255.0.0, Public network; network name EVS1" }
+  - { label: Data disk, value: "Disk S: (currently in a separate group)" }
+  - { label: Exchange groups, value: "First Administrative Group, First Routing Group" }
   - { label: Data directory, value: "S:\\Exchsrvr" }
 objectives:
   mail:
-    title: The virtual server is online and the users have mail
+    title: Create EVS1 and bring it online
     steps:
-      name: EVS1 with address and name online
-      attendant: The System Attendant of EVS1 online
-      store: The Information Store online
+      name: Bring the IP address and network name online
+      attendant: Bring the System Attendant online
+      store: Bring the Information Store online
     hints:
-      - Four resources are made by hand, and each has to be there before the next. Which of them depends on nothing?
+      - You need to add four resources to the group. Start with one that has no dependencies.
       - >-
-        “New”, “Group”, EVS1. In it an IP Address and a Network Name that depends on it. Move Disk S into the group. Bring the
-        group online before you make the System Attendant, which depends on the name and on the disk.
-      - - "In Cluster Administrator: “File”, “New”, “Group”, EVS1."
-        - "Choose “New”, “Resource”: IP Address (10.1.0.31, 255.255.0.0, Public)."
-        - "Choose “New”, “Resource”: Network Name (depends on the address, name EVS1)."
-        - Right-click Disk S, “Change Group”, EVS1.
-        - Bring EVS1 online.
-        - "Choose “New”, “Resource”: Microsoft Exchange System Attendant (depends on name and disk, the groups of the plan, S:\\Exchsrvr)."
-        - Bring EVS1 online.
+        Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
+        group and bring the group online. Then create the System Attendant resource, which depends on the
+        network name and the disk.
+      - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
+        - >-
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
+        - >-
+          Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
+          enter EVS1 as the network name.
+        - Right-click Disk S and select “Change Group” > EVS1.
+        - Bring the EVS1 group online.
+        - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
+        - >-
+          Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
+          Group, and use S:\Exchsrvr as the data directory.
+        - Bring the group online again to start the Exchange resources.
   survive:
-    title: "{hit:node-hangs|A node} has frozen and the users have mail again"
+    title: Fail over when {hit:node-hangs|a node} stops responding
     hints:
-      - The other node notices that nothing is heard any more. Watch what it does with the group.
-      - Look into the System log of {taker:node-hangs|the other node}, at 1135 and at what follows.
-      - - Nothing has to be done if the virtual server can run on both nodes.
-        - If it failed, look for the resource with the error mark, and whether Disk S and all others may be owned by both nodes.
+      - >-
+        When heartbeats from the active node stop, the passive node takes over. Watch the EVS1 group during
+        the failover.
+      - >-
+        In the System log on {taker:node-hangs|the surviving node}, review event 1135 and the events that
+        follow it.
+      - - If both nodes can host EVS1, the group fails over automatically.
+        - >-
+          If EVS1 does not come online, find the failed resource. Verify that both nodes are possible owners
+          of every resource in the group, including Disk S.
   redundancy:
-    title: Both nodes are members again
+    title: Restore redundancy
     hints:
-      - A frozen Windows does not hear a request to shut down.
-      - The button of a server can be pressed, and it can be held.
-      - - Hold the power button of {hit:node-hangs|the frozen node} until it is off, then press it.
-        - When Windows is up its service joins the cluster by itself.
-        - Leave the group where it is.
+      - When Windows stops responding, you cannot shut it down normally.
+      - To force a server to turn off, hold its power button for four seconds.
+      - - >-
+          Hold the power button on {hit:node-hangs|the unresponsive node} until the server turns off. Then
+          press the button again.
+        - Wait for Windows to start. The node rejoins the cluster automatically.
+        - Leave EVS1 on its current node. Moving the group would cause more downtime.
 lessons:
-  - The order of the parts is the order of their dependencies. It is also the order in which they come online, each time.
-  - The System Attendant was made by hand, the store and the protocols were made by it. What depends on what is the same in every virtual server.
-  - A node that hangs is a dead node to the others, after the same few seconds. To the person beside it, it looks alive.
+  - >-
+    Dependencies determine both the order in which you create resources and the order in which they come
+    online.
+  - >-
+    When you create the System Attendant, Exchange adds the Information Store and protocol resources
+    automatically. These resources have the same dependencies in every Exchange Virtual Server.
+  - >-
+    The cluster treats an unresponsive node as failed within seconds, even though the server still appears to
+    be running.

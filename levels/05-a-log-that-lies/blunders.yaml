@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Starting the service again and again changes nothing: the log stays as it is.
+  # Restarting the Cluster service does not repair the quorum log.
   - id: only-tries-again
     leaveOut: [reset]
     insert:
@@ -10,7 +10,7 @@ blunders:
           - { wait: 4m, patience: 5m, do: { type: startClusterService, node: NODE1 } }
     expect: { outcome: lost, unmet: [mail, redundancy] }
 
-  # The right switch, found late.
+  # The correct start parameter is used after a short delay.
   - id: reads-for-long
     leaveOut: [reset, second]
     insert:
@@ -20,7 +20,7 @@ blunders:
           - { wait: 1m, do: { type: pressPowerButton, device: NODE2 } }
     expect: { outcome: won, loss: { kind: diagnosis, userMinutes: 1000 } }
 
-  # The right switch, found very late.
+  # The correct start parameter is used after 20 minutes.
   - id: sleeps-over-it
     leaveOut: [reset, second]
     insert:

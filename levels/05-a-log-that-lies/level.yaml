@@ -29,7 +29,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths, a heartbeat cable of its own: the wiring is as it should be.
+# The cabling is correct: two power feeds, two storage paths, and a dedicated heartbeat cable.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -66,7 +66,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# The electrician had the room switched off for the night; when the array went, it was writing (Q-48).
+# The quorum log was corrupted during a planned overnight power outage (Q-48).
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:

@@ -1,4 +1,4 @@
-# The first node is started alone and its service with the switch that makes a new log (Q-43); the other joins it.
+# Start NODE1 alone and rebuild the quorum log (Q-43). Then start NODE2.
 steps:
   - { name: on, do: { type: pressPowerButton, device: NODE1 } }
   - { name: reset, wait: 4m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }

@@ -1,34 +1,52 @@
-title: Ein Protokoll, das lügt
-summary: Nach einer Nacht ohne Strom kann kein Knoten den Cluster bilden. Finden Sie heraus, worüber sein Dienst klagt und welchen Schalter er braucht.
+title: Der Cluster startet nicht
+summary: >-
+  Nach einer nächtlichen Stromabschaltung kann kein Knoten den Cluster bilden. Ermitteln Sie, warum der
+  Clusterdienst beendet wird, und stellen Sie den Postfachzugriff wieder her.
 briefing:
   - >-
-    Samstag, sieben Uhr. Der Raum war über Nacht ohne Strom, wie angekündigt. Der Strom ist wieder da, beide Server sind aus,
-    und dreihundert Menschen der Frühschicht warten auf ihre Mail.
+    Situation: Es ist Samstag, 7:00 Uhr. Die geplante nächtliche Stromabschaltung ist beendet, beide Knoten
+    sind aber noch ausgeschaltet. Zum Zeitpunkt der Abschaltung schrieb das Speichersystem gerade
+    Konfigurationsdaten des Clusters. Es genügt daher nicht, die Knoten einzuschalten.
+  - "Aufgabe: Stellen Sie den Postfachzugriff wieder her und nehmen Sie danach den zweiten Knoten in Betrieb."
   - >-
-    Eigentlich müsste man die Server nur einschalten. So ist es nicht: Als das Speichersystem den Strom verlor, schrieb es
-    gerade, und zwar an der einen Datei, in der die Knoten festhalten, worauf sie sich geeinigt haben.
-  - >-
-    Bringen Sie die Mail zurück und dann den zweiten Knoten. Jede Minute zählt, vom ersten Augenblick an.
+    Vorgaben: Die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit zählt deshalb ab Beginn des
+    Levels.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Quorumdatenträger, value: "Datenträger 1, Buchstabe Q, auf ARRAY1" }
+  - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q, auf ARRAY1" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, zuletzt auf NODE1" }
 objectives:
   mail:
-    title: Die Benutzer haben ihre Mail
+    title: Postfachzugriff wiederherstellen
     hints:
-      - Schalten Sie einen Knoten allein ein und sehen Sie in sein Systemprotokoll. Was sagt ClusSvc, kurz bevor er endet?
-      - Der Knoten besitzt den Datenträger und kann das Protokoll darauf nicht verwenden. Es gibt einen Schalter des Dienstes, der aus der eigenen Kopie der Clusterdatenbank ein neues Protokoll anlegt.
-      - - Schalten Sie NODE1 ein.
-        - Sobald Windows läuft, öffnen Sie Dienste, wählen Sie „Clusterdienst“, geben Sie /resetquorumlog als Startparameter ein und starten Sie ihn; oder schreiben Sie net start clussvc /resetquorumlog in der Eingabeaufforderung.
-        - Die Gruppen gehen von selbst online.
+      - >-
+        Schalten Sie nur einen Knoten ein und öffnen Sie dessen Systemprotokoll. Welchen Fehler meldet
+        ClusSvc, kurz bevor der Dienst beendet wird?
+      - >-
+        Der Knoten kann auf den Quorumdatenträger zugreifen, aber das Quorumprotokoll ist beschädigt. Mit
+        einem Startparameter des Clusterdiensts lässt es sich aus der lokalen Kopie der Clusterdatenbank neu
+        erstellen.
+      - - Schalten Sie NODE1 ein und warten Sie, bis Windows gestartet ist.
+        - >-
+          Öffnen Sie unter „Dienste“ die Eigenschaften von „Clusterdienst“ und starten Sie den Dienst mit dem
+          Startparameter /resetquorumlog. Alternativ können Sie in der Eingabeaufforderung net start clussvc
+          /resetquorumlog ausführen.
+        - Warten Sie, bis die Gruppen online sind.
   redundancy:
-    title: Beide Knoten sind Mitglieder
+    title: Redundanz wiederherstellen
     hints:
-      - Der zweite Knoten muss einen Cluster finden, dem er beitreten kann.
-      - Sein Dienst braucht keinen Schalter. Er übernimmt die Datenbank des Knotens, der läuft.
-      - Schalten Sie NODE2 ein und warten Sie, bis er aktiv ist.
+      - Der zweite Knoten kann erst beitreten, wenn der Cluster läuft.
+      - >-
+        Auf dem zweiten Knoten ist kein Startparameter nötig. Er erhält die Clusterdatenbank vom laufenden
+        Knoten.
+      - Schalten Sie NODE2 ein und warten Sie, bis er den Status „Aktiv“ hat.
 lessons:
-  - Das Quorumprotokoll enthält, was sich seit dem letzten Prüfpunkt geändert hat. Ein Knoten, der es nicht lesen kann, rät nicht; er hört auf.
-  - Der Schalter legt ein neues Protokoll aus der Kopie des Knotens an, auf dem er benutzt wird. Er gehört also an den Knoten, der zuletzt lief, und nur an diesen.
-  - Ein Dienst, den der Dienststeuerungs-Manager immer wieder startet, hinterlässt eine Spur im Protokoll. Zu lesen ist das erste seiner Ereignisse.
+  - >-
+    Das Quorumprotokoll enthält die Konfigurationsänderungen seit dem letzten Prüfpunkt. Ist es nicht lesbar,
+    wird der Clusterdienst beendet.
+  - >-
+    Mit /resetquorumlog wird das Protokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden Sie diesen
+    Parameter nur auf dem Knoten, der zuletzt in Betrieb war.
+  - >-
+    Wenn der Dienststeuerungs-Manager einen Dienst wiederholt neu startet, erzeugt jeder Versuch weitere
+    Ereignisse. Beginnen Sie die Analyse beim ältesten Fehlereintrag.

@@ -1,34 +1,50 @@
-title: A log that lies
-summary: After a night without power no node can form the cluster. Find out what its service complains of, and which switch it wants.
+title: The cluster does not start
+summary: >-
+  After an overnight power outage, neither node can form the cluster. Find out why the Cluster service stops,
+  and restore mailbox access.
 briefing:
   - >-
-    Saturday, seven o'clock. The room was without power over night, as announced. The power is back, both servers are off,
-    and three hundred people of the early shift are waiting for their mail.
+    Situation: It is 7:00 AM on Saturday. Power has been restored after a planned overnight outage, but both
+    nodes are still off. The storage array lost power while it was writing cluster configuration data, so
+    turning on the nodes will not be enough.
+  - "Task: Restore mailbox access, and then return the second node to the cluster."
   - >-
-    It should be enough to switch the servers on. It is not: when the array lost its power it was writing, and what it wrote
-    is the one file in which the nodes agree on what is true.
-  - >-
-    Bring the mail back, then the second node. Every minute counts from the first instant.
+    Constraints: The 300 users on the early shift are already waiting, so downtime is counted from the start
+    of the level.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Quorum disk, value: "disk 1, letter Q, on ARRAY1" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, last on NODE1" }
+  - { label: Quorum disk, value: "Disk 1, drive Q, on ARRAY1" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, last owned by NODE1" }
 objectives:
   mail:
-    title: The users have their mail
+    title: Restore mailbox access
     hints:
-      - Switch on one node alone and look into its System log. What does ClusSvc say just before it ends?
-      - The node owns the disk and cannot use the log on it. There is a switch of the service that makes a new log from the node's own copy of the cluster database.
-      - - Switch on NODE1.
-        - When Windows is up, open Services, select Cluster Service, enter /resetquorumlog as start parameter and start it; or write net start clussvc /resetquorumlog at the Command Prompt.
-        - The groups come online by themselves.
+      - >-
+        Turn on only one node and open its System log. Which error does ClusSvc report just before the service
+        stops?
+      - >-
+        The node can access the quorum disk, but the quorum log is corrupted. The Cluster service has a start
+        parameter that rebuilds the log from the local copy of the cluster database.
+      - - Turn on NODE1 and wait for Windows to start.
+        - >-
+          In Services, open the Cluster Service properties, enter /resetquorumlog as the start parameter, and
+          start the service. Alternatively, run net start clussvc /resetquorumlog at a command prompt.
+        - Wait for the groups to come online.
   redundancy:
-    title: Both nodes are members
+    title: Restore redundancy
     hints:
-      - The second node has to find a cluster that it can join.
-      - Its service needs no switch. It takes the database of the node that is up.
-      - Switch on NODE2 and wait until it is Up.
+      - The cluster must be running before the second node can join it.
+      - >-
+        The second node does not need a start parameter. It receives the cluster database from the running
+        node.
+      - Turn on NODE2 and wait until its state is Up.
 lessons:
-  - The quorum log holds what changed since the last checkpoint. A node that cannot read it does not guess; it stops.
-  - The switch makes a new log from the copy of the node on which it is used. So it belongs to the node that was up last, and to that one alone.
-  - A service that the Service Control Manager restarts again and again leaves a trail in the log. The first of its events is the one to read.
+  - >-
+    The quorum log records configuration changes made since the last checkpoint. The Cluster service stops if
+    it cannot read this log.
+  - >-
+    The /resetquorumlog parameter rebuilds the log from the local cluster database. Use it only on the node
+    that was running most recently.
+  - >-
+    When the Service Control Manager repeatedly restarts a service, each attempt adds events to the log. Start
+    troubleshooting with the earliest error.

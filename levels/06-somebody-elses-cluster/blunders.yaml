@@ -1,21 +1,21 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Five of six: the group has one node on which it may run, whatever else is right.
+  # NODE1 remains the only possible owner of Disk S, so EVS1 cannot fail over.
   - id: overlooks-the-owners
     leaveOut: [owners]
     expect: { outcome: lost, unmet: [redundancy, survive] }
 
-  # Five of six: the program files are on one node.
+  # Exchange is never installed on NODE2.
   - id: overlooks-exchange
     leaveOut: [exchange]
     expect: { outcome: lost, unmet: [redundancy, survive] }
 
-  # The node stays paused: it takes nothing over (N-7).
+  # NODE2 remains paused and cannot take over groups (N-7).
   - id: overlooks-the-pause
     leaveOut: [resume]
     expect: { outcome: lost, unmet: [redundancy, survive] }
 
-  # "First see what happens": a move before the mistakes are found has nowhere to go.
+  # Moving EVS1 before the errors are fixed is rejected because NODE2 is paused.
   - id: moves-first
     insert:
       - after: start
@@ -23,7 +23,7 @@ blunders:
           - { wait: 1m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: gold, refused: node.notUp }
 
-  # A first try after the repair, in office hours. Once is good practice.
+  # A single failover test is good practice and does not affect the medal.
   - id: tries-it
     insert:
       - after: exchange
@@ -31,7 +31,7 @@ blunders:
           - { wait: 30m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 100 } }
 
-  # And home, and there once more, to be sure.
+  # The group is moved three times. Only the first round trip counts as a failover test.
   - id: tries-it-thrice
     insert:
       - after: exchange
@@ -41,7 +41,7 @@ blunders:
           - { wait: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 1200 } }
 
-  # "Just for a moment": the group is taken offline in office hours, and then somebody has a question.
+  # The group is left offline for several minutes during business hours.
   - id: takes-it-offline
     insert:
       - after: exchange

@@ -32,7 +32,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two of the six mistakes: the array has one feed, NODE2 one path (L-64, L-65).
+# Two cabling errors: the array has one power feed, and NODE2 has one storage path (L-64, L-65).
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -67,8 +67,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# The other four: no Exchange on NODE2 (E-66), a disk that only NODE1 may own (R-52), a network that carries no heartbeats
-# (W-41), a node that somebody paused and forgot (N-9).
+# Four configuration errors: NODE2 lacks Exchange (E-66), only NODE1 can own Disk S (R-52), Public carries no
+# heartbeats (W-41), and NODE2 is paused (N-9).
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, first-evs]
   steps:

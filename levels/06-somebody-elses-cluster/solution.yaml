@@ -1,4 +1,4 @@
-# Six mistakes, mended without a second of outage: nothing that serves the users is touched.
+# Fix all six errors without causing downtime.
 steps:
   - { name: feed, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
   - { name: path, do: { type: connectCable, cableKind: fc, from: NODE2/hba2, to: ARRAY1/b1 } }

@@ -1,42 +1,60 @@
-title: Der Cluster eines anderen
-summary: Ein Kollege hat ihn gebaut, ist gegangen und hat nichts aufgeschrieben. Finden Sie sechs Fehler im Raum und in den Konsolen, bevor ein Knoten ausfällt.
+title: Übernommenen Cluster prüfen
+summary: >-
+  Sie übernehmen einen undokumentierten Cluster. Beheben Sie sechs Verkabelungs- und Konfigurationsfehler,
+  bevor ein Knoten ausfällt.
 briefing:
   - >-
-    Donnerstag, ein Uhr mittags. Sie übernehmen den Cluster MAILCLUS von einem Kollegen, der nicht mehr hier arbeitet.
-    Vierhundert Menschen haben ihre Mail von dort, und bisher ist nie etwas ausgefallen. Mehr weiß man nicht.
+    Situation: Es ist Donnerstag, 13:00 Uhr. Sie übernehmen den Cluster MAILCLUS von einem ehemaligen
+    Kollegen, der keine Dokumentation hinterlassen hat. Der Cluster versorgt 400 Benutzer und lief bisher
+    störungsfrei. Bei der Einrichtung wurden jedoch sechs Fehler gemacht. Im Normalbetrieb fallen sie nicht
+    auf, bei einem Defekt kann aber jeder davon zu einem langen Ausfall führen.
+  - "Aufgabe: Prüfen Sie Verkabelung und Konfiguration und beheben Sie alle sechs Fehler."
   - >-
-    Sechs Dinge stimmen daran nicht. Keines davon spürt man, solange beide Knoten leben, und jedes macht aus einem defekten
-    Teil einen Nachmittag ohne Mail. Sie finden sie im Rack und in den Konsolen; aufgeschrieben ist nichts.
-  - >-
-    Beheben Sie alle sechs, während gearbeitet wird. Am Nachmittag fällt ein Knoten aus. Bis dahin muss der andere
-    weitermachen können.
+    Vorgaben: Die Postfächer müssen während der Arbeiten verfügbar bleiben. Am Nachmittag fällt ein Knoten
+    aus. Bis dahin muss der andere für das Failover bereit sein.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1, Datenträger S" }
-  - { label: Programmdateien von Exchange, value: "C:\\Program Files\\Exchsrvr auf jedem Knoten" }
-  - { label: Freie Ausgänge, value: "UPS-A, OUT5 und OUT6" }
-  - { label: Fehler, value: "zwei im Rack, vier in den Konsolen" }
+  - { label: Exchange-Programmdateien, value: "C:\\Program Files\\Exchsrvr auf jedem Knoten" }
+  - { label: Freie Ausgänge, value: "OUT5 und OUT6 an UPS-A" }
+  - { label: Fehler, value: "Zwei Verkabelungsfehler und vier Konfigurationsfehler" }
 objectives:
   redundancy:
-    title: Alle sechs Fehler sind behoben
+    title: Alle sechs Fehler beheben
     hints:
-      - Die obere Leiste nennt, was nach dem nächsten Ausfall fehlen würde. Jedes ihrer Wörter steht für einen Fehler oder für mehrere.
       - >-
-        Sehen Sie sich im Rack die zweiten Netzteile und die zweiten Hostbusadapter an. Sehen Sie in der Clusterverwaltung nach
-        dem Zustand der Knoten, den Rollen der Netzwerke und den möglichen Besitzern jeder Ressource von EVS1. Was muss auf
-        einem Knoten installiert sein, bevor er einen virtuellen Server tragen kann?
-      - - Stecken Sie PSU2 von ARRAY1 in UPS-A und HBA2 von NODE2 in B1.
-        - Setzen Sie NODE2 fort.
-        - Stellen Sie Public auf Alle Kommunikationen.
-        - Fügen Sie NODE2 zu den möglichen Besitzern von Disk S hinzu.
-        - Führen Sie Exchange-Setup auf NODE2 aus, mit demselben Pfad wie auf NODE1, und warten Sie, bis es fertig ist.
+        Die Anzeige „Gefährdet“ in der oberen Leiste zeigt, wo Redundanz fehlt. Jeder Eintrag kann mehrere
+        Ursachen haben.
+      - >-
+        Kontrollieren Sie im Rack, ob alle Netzteile und Hostbusadapter angeschlossen sind. Prüfen Sie in der
+        Clusterverwaltung den Knotenstatus, die Netzwerkrollen und die möglichen Besitzer aller
+        EVS1-Ressourcen. Ist die für EVS1 erforderliche Software auf beiden Knoten installiert?
+      - - Schließen Sie PSU2 von ARRAY1 an UPS-A an. Verbinden Sie HBA2 von NODE2 mit Anschluss B1 an ARRAY1.
+        - >-
+          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
+          fortsetzen“.
+        - Weisen Sie dem Netzwerk Public die Rolle „Alle Kommunikationen (gemischtes Netzwerk)“ zu.
+        - Fügen Sie NODE2 als möglichen Besitzer von Disk S hinzu.
+        - >-
+          Installieren Sie Exchange auf NODE2 unter demselben Pfad wie auf NODE1. Warten Sie, bis Setup
+          abgeschlossen ist.
   survive:
-    title: "{hit:node-lost|Der Knoten mit der Mail} ist ausgefallen, und die Benutzer haben wieder Mail"
+    title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
-      - Sind alle sechs behoben, bleibt nichts zu tun. Lassen Sie die Zeit laufen.
-      - Beobachten Sie in der Ereignisanzeige von NODE2, wie er übernimmt; zuerst 1135.
-      - Schlägt EVS1 auf NODE2 fehl, suchen Sie die Ressource mit dem Fehlerzeichen und fragen Sie sich, was ihr auf diesem Knoten fehlt, das sie auf dem anderen hatte.
+      - >-
+        Wenn Sie alle sechs Fehler behoben haben, sind keine weiteren Maßnahmen nötig. Warten Sie, bis der
+        Knoten ausfällt.
+      - >-
+        Verfolgen Sie das Failover ab Ereignis 1135 in der Ereignisanzeige auf {taker:node-lost|dem
+        verbleibenden Knoten}.
+      - >-
+        Falls EVS1 auf NODE2 nicht startet, suchen Sie die fehlgeschlagene Ressource und prüfen Sie, welche
+        Voraussetzung auf diesem Knoten fehlt.
 lessons:
-  - Ein Cluster, der noch nie ein Failover hatte, hat nie gezeigt, dass er es kann. Es zählen die Teile, die noch niemand benutzt.
-  - Eine Gruppe läuft nur dort, wo alle ihre Ressourcen laufen dürfen. Eine Liste möglicher Besitzer ohne einen Knoten genügt, um sie festzubinden.
-  - Ein angehaltener Knoten bleibt angehalten, auch über einen Neustart. Er ist Mitglied, er stimmt mit, und er übernimmt nichts.
+  - Fehler an Reservekomponenten bleiben im Normalbetrieb oft unbemerkt. Testen Sie deshalb das Failover.
+  - >-
+    Eine Gruppe läuft nur auf Knoten, die mögliche Besitzer aller ihrer Ressourcen sind. Schon eine falsch
+    konfigurierte Ressource kann das Failover verhindern.
+  - >-
+    Ein angehaltener Knoten bleibt auch nach einem Neustart angehalten. Er ist weiterhin stimmberechtigtes
+    Mitglied des Clusters, übernimmt aber keine Gruppen.

@@ -1,41 +1,54 @@
-title: Somebody else's cluster
-summary: A colleague built it, left, and wrote nothing down. Find six mistakes in the room and in the consoles before a node fails.
+title: Audit an inherited cluster
+summary: >-
+  You have inherited an undocumented cluster. Find and fix six cabling and configuration errors before a node
+  fails.
 briefing:
   - >-
-    Thursday, one o'clock. You take over the cluster MAILCLUS from a colleague who no longer works here. Four hundred people
-    have their mail from it, and so far nothing has ever failed. That is all that is known.
+    Situation: It is 1:00 PM on Thursday. You are taking over the MAILCLUS cluster from a former colleague who
+    left no documentation. The cluster serves 400 users and has never had a failure. However, it has six
+    cabling and configuration errors. They do not affect normal operation, but each could turn a component
+    failure into a long outage.
+  - "Task: Inspect the cabling and the configuration, and fix all six errors."
   - >-
-    Six things are wrong with it. None of them is felt as long as both nodes live, and each of them turns one broken part
-    into an afternoon without mail. You find them in the rack and in the consoles; nothing here was written down.
-  - >-
-    Mend all six while people work. In the afternoon a node will fail. By then the other one must be able to carry on.
+    Constraints: Keep the mailboxes available while you work. One node will fail this afternoon, and the other
+    must be ready to take over.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, on NODE1, disk S" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1, disk S" }
   - { label: Exchange program files, value: "C:\\Program Files\\Exchsrvr on each node" }
-  - { label: Free outlets, value: "UPS-A, OUT5 and OUT6" }
-  - { label: Mistakes, value: "two in the rack, four in the consoles" }
+  - { label: Free outlets, value: "OUT5 and OUT6 on UPS-A" }
+  - { label: Errors, value: "Two cabling errors and four configuration errors" }
 objectives:
   redundancy:
-    title: All six mistakes are mended
+    title: Fix all six errors
     hints:
-      - The top bar names what would be missing after the next failure. Each of its words stands for one mistake or for several.
       - >-
-        In the rack look at the second power supplies and the second host bus adapters. In Cluster Administrator look at the
-        state of the nodes, at the roles of the networks and at the possible owners of every resource of EVS1. What must be
-        installed on a node before it can carry a virtual server?
-      - - Plug PSU2 of ARRAY1 into UPS-A and HBA2 of NODE2 into B1.
-        - Resume NODE2.
-        - Set Public to All communications.
-        - Add NODE2 to the possible owners of Disk S.
-        - Run Exchange Setup on NODE2, with the same path as on NODE1, and wait until it is done.
+        The “At risk” indicator in the top bar shows where redundancy is missing. Each entry can have more
+        than one cause.
+      - >-
+        In the rack, check that every power supply and host bus adapter is connected. In Cluster
+        Administrator, check the node states, the network roles, and the possible owners of each EVS1
+        resource. Also check that both nodes have the software required to host EVS1.
+      - - Connect PSU2 on ARRAY1 to UPS-A. Connect HBA2 on NODE2 to port B1 on ARRAY1.
+        - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
+        - Set the Public network to “All communications (mixed network)”.
+        - Add NODE2 as a possible owner of Disk S.
+        - Install Exchange on NODE2, using the same path as on NODE1. Wait for Setup to finish.
   survive:
-    title: "{hit:node-lost|The node with the mail} has failed and the users have mail again"
+    title: Survive the failure of {hit:node-lost|the active node}
     hints:
-      - If all six are mended, nothing is left to do. Let time pass.
-      - Watch in Event Viewer of {taker:node-lost|the other node} how it takes over, 1135 first.
-      - If EVS1 fails on NODE2, find the resource with the error mark and ask what it needs on this node that it had on the other.
+      - If you have fixed all six errors, no further action is required. Wait for the node to fail.
+      - Follow the failover in Event Viewer on {taker:node-lost|the surviving node}, starting with event 1135.
+      - >-
+        If EVS1 fails on NODE2, find the failed resource and determine which of its prerequisites is missing
+        on that node.
 lessons:
-  - A cluster that has never failed over has never shown that it can. What counts are the parts that nobody uses yet.
-  - A group runs only where all of its resources may run. One list of possible owners without a node is enough to bind it.
-  - A paused node stays paused, over a restart too. It is a member, it votes, and it takes nothing over.
+  - >-
+    Problems with standby components can go unnoticed during normal operation. Test failover to confirm that
+    it works.
+  - >-
+    A node can host a group only if it is a possible owner of every resource in that group. One misconfigured
+    resource is enough to prevent failover.
+  - >-
+    A paused node remains paused after a restart. It is still a voting member of the cluster, but groups
+    cannot fail over to it.

@@ -40,7 +40,7 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# Two feeds, two fabrics, two networks: the wiring is as it should be.
+# The cabling is correct: two power feeds, two Fibre Channel fabrics, and two networks.
 cables:
   - { kind: power, from: PDU-A/out1, to: NODE1/psu1 }
   - { kind: power, from: PDU-A/out2, to: NODE2/psu1 }
@@ -99,7 +99,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Three virtual servers on four nodes (E-62), a hot standby for one failure (T-5, T-12); nobody told the cluster where they may not land (E-60, E-64).
+# Three virtual servers run on four nodes (E-62), leaving one hot standby (T-5, T-12). Anti-affinity is not
+# configured (E-60, E-64).
 past:
   presets: [four-windows-prepared, four-node-cluster, three-evs]
   lasts: 72h

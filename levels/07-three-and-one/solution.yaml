@@ -1,4 +1,4 @@
-# Each virtual server is told to keep away from the others (E-64); the dead node is given back before the next one dies (E-62).
+# Configure anti-affinity (E-64), and repair NODE1 before the second failure (E-62).
 steps:
   - { name: apart, do: { type: setGroupProperties, group: EVS1, antiAffinityClasses: [Microsoft Exchange Virtual Server] } }
   - { name: apart, do: { type: setGroupProperties, group: EVS2, antiAffinityClasses: [Microsoft Exchange Virtual Server] } }

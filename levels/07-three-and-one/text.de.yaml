@@ -1,47 +1,79 @@
-title: Drei und einer
-summary: Drei virtuelle Server auf vier Knoten. Sagen Sie dem Cluster, wo keiner von ihnen landen darf, und seien Sie schneller als der zweite Ausfall.
+title: N+1-Failover mit Antiaffinität
+summary: >-
+  Sorgen Sie dafür, dass drei virtuelle Exchange-Server in einem Cluster mit vier Knoten auch nach zwei
+  Ausfällen auf getrennten Knoten laufen.
 briefing:
   - >-
-    Montag, halb zehn. Vier Knoten, drei virtuelle Exchange-Server, achthundert Menschen. NODE4 trägt nichts: Er ist für den
-    Tag da, an dem einer der anderen ausfällt. Auf dem Papier gibt es keinen besseren Entwurf.
+    Situation: Es ist Montag, 9:30 Uhr. In einem Aktiv/Passiv-Cluster mit vier Knoten laufen drei virtuelle
+    Exchange-Server für 800 Benutzer. NODE4 ist der passive Knoten. Heute fallen im Abstand von einigen
+    Stunden zwei Knoten aus.
   - >-
-    Ein Knoten eines so großen Clusters trägt einen virtuellen Server und weist einen zweiten ab. Das weiß der Cluster nicht,
-    wenn er einen Knoten wählt; er sieht nur, was aus seiner Wahl wird. Und eine Gruppe, die zu oft fehlschlägt, bleibt
-    liegen, wo sie gefallen ist.
+    Aufgabe: Konfigurieren Sie die Gruppen so, dass das Failover auf den passiven Knoten erfolgt. Sorgen Sie
+    nach dem ersten Ausfall dafür, dass wieder ein passiver Knoten bereitsteht.
   - >-
-    Heute fällt ein Knoten aus und Stunden später ein zweiter. Bereiten Sie die Gruppen auf den ersten Ausfall vor. Sorgen Sie
-    danach dafür, dass auch der zweite noch einen leeren Knoten findet.
+    Vorgaben: In einem Cluster dieser Größe kann pro Knoten nur ein virtueller Exchange-Server laufen. Der
+    Clusterdienst berücksichtigt diese Grenze bei der Wahl des Zielknotens nicht. Überschreitet eine Gruppe
+    ihren Failoverschwellenwert, bleibt sie im Fehlerzustand.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
-  - { label: EVS1, value: "300 Menschen, auf NODE1, Datenträger S" }
-  - { label: EVS2, value: "250 Menschen, auf NODE2, Datenträger T" }
-  - { label: EVS3, value: "250 Menschen, auf NODE3, Datenträger U" }
-  - { label: Freie Ausgänge, value: "PDU-A, OUT6 bis OUT8" }
-  - { label: Name der Klasse, value: "Microsoft Exchange Virtual Server, an jeder Gruppe, die Abstand halten soll" }
+  - { label: EVS1, value: "300 Benutzer, auf NODE1, Datenträger S" }
+  - { label: EVS2, value: "250 Benutzer, auf NODE2, Datenträger T" }
+  - { label: EVS3, value: "250 Benutzer, auf NODE3, Datenträger U" }
+  - { label: Freie Ausgänge, value: "OUT6 bis OUT8 an PDU-A" }
+  - label: Antiaffinitätsklasse
+    value: Microsoft Exchange Virtual Server (für Gruppen, die auf getrennten Knoten laufen müssen)
 objectives:
   first:
-    title: Der erste Knoten ist ausgefallen, und alle Benutzer haben Mail
+    title: Ersten Knotenausfall überstehen
     hints:
-      - Wohin ginge EVS1, wenn NODE1 jetzt ausfiele? Was zieht der Cluster vor, wenn kein Knoten bevorzugt ist?
-      - Gruppen mit derselben Anti-Affinitätsklasse halten Abstand voneinander, solange es einen anderen Knoten gibt. Die Clusterverwaltung hat dafür keine Seite, die Eingabeaufforderung schon.
-      - - Schreiben Sie in der Eingabeaufforderung eines Knotens cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server", und dasselbe für EVS2 und EVS3.
-        - Ist EVS1 endgültig fehlgeschlagen, schalten Sie ihn von Hand auf NODE4 online.
+      - >-
+        Welcher Knoten würde EVS1 übernehmen, wenn NODE1 jetzt ausfiele? Überlegen Sie, wie der Cluster den
+        Zielknoten wählt, wenn keine bevorzugten Besitzer festgelegt sind.
+      - >-
+        Der Cluster verteilt Gruppen mit derselben Antiaffinitätsklasse nach Möglichkeit auf verschiedene
+        Knoten. Diese Eigenschaft lässt sich nicht in der Clusterverwaltung, sondern nur in der
+        Eingabeaufforderung festlegen.
+      - - >-
+          Führen Sie auf einem beliebigen Knoten in der Eingabeaufforderung diesen Befehl aus: cluster group
+          EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+        - Wiederholen Sie den Befehl für EVS2 und EVS3.
+        - >-
+          Falls EVS1 im Fehlerzustand bleibt, verschieben Sie die Gruppe auf NODE4 und schalten Sie sie
+          online.
   redundancy:
-    title: Ein Knoten ist leer und wieder aktiv
+    title: Redundanz wiederherstellen
     hints:
-      - Jeder aktive Knoten trägt jetzt einen virtuellen Server. Wohin ginge der nächste?
-      - NODE1 hat die Stecker beider Netzteile verloren. EVS1 muss nicht auf ihn zurück.
-      - - Stecken Sie PSU1 von NODE1 in PDU-A, OUT6, und PSU2 in UPS-A, OUT1; drücken Sie vorn seinen Netzschalter.
-        - Sobald er aktiv ist, ist er der leere Knoten.
-        - Lassen Sie EVS1, wo er ist.
+      - >-
+        Auf jedem verbleibenden Knoten läuft jetzt ein virtueller Server. Für ein weiteres Failover ist kein
+        Knoten frei.
+      - >-
+        An NODE1 sind beide Stromkabel abgezogen. Sobald NODE1 wieder läuft, kann er als passiver Knoten
+        dienen.
+      - - >-
+          Verbinden Sie an NODE1 das Netzteil PSU1 mit PDU-A (OUT6) und PSU2 mit UPS-A (OUT1). Drücken Sie
+          dann den Netzschalter an der Vorderseite.
+        - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
+        - >-
+          Belassen Sie EVS1 auf dem aktuellen Knoten. Das Verschieben der Gruppe würde zusätzliche Ausfallzeit
+          verursachen.
   second:
-    title: Der zweite Knoten ist ausgefallen, und alle Benutzer haben Mail
+    title: Zweiten Knotenausfall überstehen
     hints:
-      - Mit einem leeren Knoten und gesetzten Klassen ist nichts zu tun.
-      - Beobachten Sie, wohin EVS2 geht. Es sollte der Knoten sein, der nichts trägt.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Ist EVS2 überall fehlgeschlagen, nehmen Sie ihn offline, verschieben Sie ihn auf den leeren Knoten und schalten Sie ihn online.
+      - >-
+        Wenn die Antiaffinität konfiguriert ist und ein passiver Knoten bereitsteht, müssen Sie nicht
+        eingreifen.
+      - Prüfen Sie, ob der passive Knoten EVS2 übernimmt.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - >-
+          Falls EVS2 im Fehlerzustand bleibt, schalten Sie die Gruppe offline. Verschieben Sie sie dann auf
+          den passiven Knoten und schalten Sie sie wieder online.
 lessons:
-  - In einem Cluster aus drei und mehr Knoten trägt ein Knoten einen virtuellen Server. Von n Knoten dürfen höchstens n weniger eins arbeiten.
-  - Der Cluster wählt einen Knoten, bevor er weiß, ob der taugt. Mit Anti-Affinität sagt man es ihm.
-  - Nach dem ersten Ausfall ist ein solcher Cluster voll. Den nächsten übersteht, wer den ersten rechtzeitig repariert.
+  - >-
+    In einem Cluster mit drei oder mehr Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen.
+    Mindestens ein Knoten muss passiv sein.
+  - >-
+    Der Cluster wählt den Zielknoten, ohne zu prüfen, ob Exchange dort starten kann. Mit Antiaffinität
+    vermeiden Sie ein Failover auf bereits belegte Knoten.
+  - >-
+    Nach einem Knotenausfall hat ein N+1-Cluster keine Reserve mehr. Reparieren Sie den Knoten, bevor ein
+    weiterer ausfällt.

@@ -1,46 +1,67 @@
-title: Three and one
-summary: Three virtual servers on four nodes. Tell the cluster where none of them may land, and stay ahead of the second failure.
+title: N+1 failover with anti-affinity
+summary: >-
+  Keep three Exchange Virtual Servers on separate nodes of a four-node cluster through two consecutive
+  failures.
 briefing:
   - >-
-    Monday, half past nine. Four nodes, three Exchange virtual servers, eight hundred people. NODE4 carries nothing: it is
-    there for the day on which one of the others fails. On paper that is the best design there is.
+    Situation: It is 9:30 AM on Monday. A four-node active/passive cluster hosts three Exchange Virtual
+    Servers for 800 users. NODE4 is the passive node. Two nodes will fail today, several hours apart.
   - >-
-    A node of a cluster this large carries one virtual server and refuses a second. The cluster does not know that when it
-    chooses a node; it only sees what becomes of its choice. And a group that fails too often stays where it fell.
+    Task: Configure the groups to fail over to the passive node. After the first failure, make sure that a
+    passive node is available for the second.
   - >-
-    Today a node will fail, and hours later another one. Prepare the groups for the first failure. After it, see to it that
-    the second one still finds an empty node.
+    Constraints: In a cluster of this size, each node can host only one Exchange Virtual Server. The Cluster
+    service does not consider this limit when it selects a failover target. A group that exceeds its failover
+    threshold remains in the Failed state.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
-  - { label: EVS1, value: "300 people, on NODE1, disk S" }
-  - { label: EVS2, value: "250 people, on NODE2, disk T" }
-  - { label: EVS3, value: "250 people, on NODE3, disk U" }
-  - { label: Free outlets, value: "PDU-A, OUT6 to OUT8" }
-  - { label: Name of the class, value: "Microsoft Exchange Virtual Server, on every group that is to keep away" }
+  - { label: EVS1, value: "300 users, on NODE1, disk S" }
+  - { label: EVS2, value: "250 users, on NODE2, disk T" }
+  - { label: EVS3, value: "250 users, on NODE3, disk U" }
+  - { label: Free outlets, value: "OUT6 to OUT8 on PDU-A" }
+  - label: Anti-affinity class
+    value: Microsoft Exchange Virtual Server (for groups that must not share a node)
 objectives:
   first:
-    title: The first node has failed and all users have mail
+    title: Survive the first node failure
     hints:
-      - Where would EVS1 go if NODE1 died now? What does the cluster prefer when no node is preferred?
-      - Groups that bear the same anti-affinity class keep away from each other as long as there is another node. Cluster Administrator has no page for it; the Command Prompt has.
-      - - At the Command Prompt of a node write cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server", and the same for EVS2 and EVS3.
-        - If EVS1 has failed for good, bring it online on NODE4 by hand.
+      - >-
+        Which node would take over EVS1 if NODE1 failed now? Consider how the cluster selects a node when a
+        group has no preferred owners.
+      - >-
+        The cluster places groups with the same anti-affinity class on different nodes whenever possible. This
+        property is not available in Cluster Administrator, so you must set it at a command prompt.
+      - - >-
+          On any node, run this command at a command prompt: cluster group EVS1 /prop
+          AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+        - Repeat the command for EVS2 and EVS3.
+        - If EVS1 remains in the Failed state, move it to NODE4 and bring it online.
   redundancy:
-    title: One node is empty and up again
+    title: Restore redundancy
     hints:
-      - Every node that is up carries a virtual server now. Where would the next one go?
-      - NODE1 has lost the plugs of both power supplies. Where it ends, EVS1 need not go back.
-      - - Plug PSU1 of NODE1 into PDU-A, OUT6, and PSU2 into UPS-A, OUT1; press its power button at the front.
-        - When it is Up, it is the empty node.
-        - Leave EVS1 where it is.
+      - Every running node now hosts a virtual server, so no node is available for another failover.
+      - >-
+        Both power cables on NODE1 are unplugged. After you restore power, NODE1 can serve as the passive
+        node.
+      - - >-
+          On NODE1, connect PSU1 to PDU-A (OUT6) and PSU2 to UPS-A (OUT1). Then press the power button on the
+          front of the server.
+        - Wait for Windows to start. The node rejoins the cluster automatically.
+        - Leave EVS1 on its current node. Moving the group would cause more downtime.
   second:
-    title: The second node has failed and all users have mail
+    title: Survive the second node failure
     hints:
-      - With an empty node and the classes set, nothing has to be done.
-      - Watch where EVS2 goes. It should be the node that carries nothing.
-      - - Set the pace to the next event.
-        - If EVS2 has failed everywhere, take it offline, move it to the empty node and bring it online.
+      - If anti-affinity is configured and a passive node is available, no action is required.
+      - Verify that EVS2 fails over to the passive node.
+      - - Select “Next event” to skip ahead to the failure.
+        - >-
+          If EVS2 remains in the Failed state, take it offline, move it to the passive node, and bring it
+          online.
 lessons:
-  - In a cluster of three nodes and more a node carries one virtual server. Of n nodes, at most n less one may work.
-  - The cluster chooses a node before it knows whether it will do. Anti-affinity is how it is told.
-  - After the first failure such a cluster is full. The next failure is survived by whoever repairs the first one in time.
+  - >-
+    In a cluster with three or more nodes, each node can host only one Exchange Virtual Server, and at least
+    one node must be passive.
+  - >-
+    The cluster selects a failover target without checking whether Exchange can start there. Use anti-affinity
+    to avoid nodes that already host an Exchange Virtual Server.
+  - After one node fails, an N+1 cluster has no spare capacity. Repair the node before another failure occurs.

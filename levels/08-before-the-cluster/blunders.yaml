@@ -1,21 +1,21 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The second server is left in its workgroup: it cannot be added (L-46).
+  # NODE2 remains in a workgroup and cannot be added to the cluster (L-46).
   - id: forgets-the-domain
     leaveOut: [join]
     expect: { outcome: lost, unmet: [cluster, exchange, mail] }
 
-  # Nobody prepares the forest: Setup refuses on both nodes (E-39b).
+  # The forest is not prepared, so Exchange Setup fails on both nodes (E-39b).
   - id: forgets-the-forest
     leaveOut: [prepare]
     expect: { outcome: lost, unmet: [exchange, mail], refused: exchange.forestNotPrepared }
 
-  # The disks stay dynamic: there is nothing that the cluster could share (L-31).
+  # The disks remain dynamic and cannot be used as cluster disks (L-31).
   - id: keeps-them-dynamic
     leaveOut: [basic]
     expect: { outcome: lost, unmet: [mail] }
 
-  # A move to see whether it works. Once is good practice.
+  # A single failover test is good practice and does not affect the medal.
   - id: tries-it
     insert:
       - after: online
@@ -23,7 +23,7 @@ blunders:
           - { untilObjective: mail, wait: 3m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 60 } }
 
-  # And home, and there once more.
+  # The group is moved three times. Only the first round trip counts as a failover test.
   - id: tries-it-thrice
     insert:
       - after: online
@@ -33,7 +33,7 @@ blunders:
           - { wait: 5m, patience: 5m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 600 } }
 
-  # "Just for a moment": the group is taken offline in office hours, and then somebody has a question.
+  # The group is left offline for several minutes during business hours.
   - id: takes-it-offline
     insert:
       - after: online

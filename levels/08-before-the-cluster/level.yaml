@@ -32,7 +32,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# The wiring is as it should be; what runs on it is not (L-31, L-46, E-39b).
+# The cabling is correct, but the disks, NODE2, and the forest need preparation (L-31, L-46, E-39b).
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -100,7 +100,7 @@ objectives:
     need: { kind: redundancyRestored }
     after: [survive]
 
-# The Cluster service of the owning node dies; the Service Control Manager starts it again.
+# The Cluster service crashes on the active node, and the Service Control Manager restarts it.
 faults:
   - id: service-dies
     kind: serviceCrash

@@ -1,4 +1,4 @@
-# Windows on NODE1 first, with NODE2 off (L-56); then its domain, the cluster, the preparation of the forest, Exchange, the EVS.
+# Configure NODE1 and create the cluster while NODE2 is off (L-56).
 steps:
   - patience: 20m
     do:
@@ -45,7 +45,7 @@ steps:
       password: Heart-8eat
       quorumDisk: Q
 
-  # NODE2 joins the domain, which takes a restart, and then the cluster (L-46).
+  # Join NODE2 to the domain, restart it, and add it to the cluster (L-46).
   - { patience: 30m, do: { type: pressPowerButton, device: NODE2 } }
   - patience: 20m
     do:
@@ -77,7 +77,7 @@ steps:
   - { patience: 30m, do: { type: setNetworkProperties, network: Private, role: internal } }
   - { do: { type: setNetworkPriority, networks: [Private, Public] } }
 
-  # MSDTC, the directory (E-39b), Exchange on both nodes.
+  # Create MSDTC, prepare Active Directory (E-39b), and install Exchange on both nodes.
   - patience: 30m
     do:
       type: createResource
@@ -105,7 +105,7 @@ steps:
       components: [messaging, systemManagement]
       path: C:\Program Files\Exchsrvr
 
-  # The EVS.
+  # Create the EVS.
   - untilObjective: exchange
     do: { type: createGroup, group: EVS1, description: First Exchange virtual server, preferredOwners: [] }
   - do:

@@ -1,82 +1,137 @@
-title: Vor dem Cluster
-summary: Zwei Server aus einem anderen Projekt, dynamische Datenträger, eine Gesamtstruktur, die nichts von Exchange weiß. Bereiten Sie alles vor, dann bauen Sie.
+title: Clustervoraussetzungen schaffen
+summary: >-
+  Bauen Sie einen Exchange-Cluster aus gebrauchter Hardware auf. Dazu konvertieren Sie dynamische Datenträger,
+  nehmen einen Server in die Domäne auf und bereiten Active Directory vor.
 briefing:
   - >-
-    Donnerstag, acht Uhr. Server und Speichersystem stammen aus einem aufgegebenen Projekt. Sie sind verkabelt, und zwar gut.
-    Was darauf ist, ist eine andere Sache: Die gemeinsamen Datenträger sind dynamisch, NODE2 war nie in der Domäne, und
-    niemand hat das Verzeichnis auf Exchange vorbereitet.
+    Situation: Es ist Donnerstag, 8:00 Uhr. Zwei Server und ein Speichersystem aus einem eingestellten Projekt
+    sind bereits korrekt verkabelt. Allerdings sind die gemeinsamen Datenträger dynamisch, NODE2 ist kein
+    Domänenmitglied, und Active Directory ist nicht für Exchange vorbereitet. NODE1 läuft, NODE2 ist
+    ausgeschaltet.
   - >-
-    NODE1 läuft, NODE2 ist aus, und das soll er bleiben, bis es einen Cluster gibt. Zweihundert Menschen sollen heute noch
-    ihre Mail von hier bekommen.
-  - >-
-    Alles, was nicht vorbereitet ist, wird früher oder später gefunden, von einem Assistenten, der warnt, oder von einem
-    Setup, das ablehnt. Schneller geht es, zuerst nachzusehen.
+    Aufgabe: Erstellen Sie den Cluster und stellen Sie noch heute Postfächer für 200 Benutzer bereit. Sie
+    sparen Zeit, wenn Sie die Voraussetzungen prüfen, bevor Sie einen Assistenten oder Setup starten.
+  - "Vorgaben: Lassen Sie NODE2 ausgeschaltet, bis Sie den Cluster erstellt haben."
 plan:
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
-  - { label: Masken und Gateway, value: "Public 255.255.0.0, Gateway 10.1.0.1; Private 255.255.255.0, kein Gateway, kein DNS-Server" }
+  - label: Subnetzmasken und Gateway
+    value: Public 255.255.0.0, Gateway 10.1.0.1; Private 255.255.255.0, kein Gateway, kein DNS-Server
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Dienstkonto svc-cluster" }
-  - { label: Datenträger, value: "Datenträger 1 ist das Quorum, Buchstabe Q; Datenträger 2 ist für Exchange, Buchstabe S" }
+  - label: Datenträger
+    value: "Datenträger 1: Quorum, Laufwerk Q; Datenträger 2: Exchange-Daten, Laufwerk S"
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Daten in S:\\Exchsrvr" }
 objectives:
   cluster:
-    title: Ein Cluster aus zwei Knoten läuft
+    title: Cluster mit zwei Knoten erstellen
     steps:
-      first-addresses: Zwei Adressen auf dem ersten Knoten
-      disks: Gemeinsame Datenträger formatiert
-      account: Ein Konto für den Clusterdienst
-      first-node: Der Cluster mit seinem ersten Knoten
-      addresses: Zwei Adressen auf dem zweiten Knoten
-      domain: Beide Knoten in der Domäne
-      second-node: Der zweite Knoten im Cluster
+      first-addresses: IP-Adressen des ersten Knotens festlegen
+      disks: Gemeinsame Datenträger formatieren
+      account: Clusterdienstkonto erstellen
+      first-node: Cluster auf dem ersten Knoten erstellen
+      addresses: IP-Adressen des zweiten Knotens festlegen
+      domain: Knoten in die Domäne aufnehmen
+      second-node: Zweiten Knoten hinzufügen
     hints:
-      - Sehen Sie sich die Datenträger auf NODE1 an, bevor Sie sie formatieren, und die Domäne von NODE2, bevor Sie ihn hinzufügen.
-      - Ein Cluster nimmt nur Basisdatenträger. Ein Server tritt einer Domäne bei, wenn er ihren DNS-Server fragen kann, und ist nach einem Neustart Mitglied.
-      - - "Auf NODE1: Adressen einstellen, in der Datenträgerverwaltung beide Datenträger in Basisdatenträger konvertieren, als Q und S formatieren, svc-cluster anlegen, den Cluster erstellen."
-        - Dann NODE2 einschalten, seine Adressen einstellen, corp.example beitreten (Systemsteuerung, System, Computername, Ändern), ihn neu starten und dem Cluster hinzufügen.
+      - >-
+        Prüfen Sie vor dem Formatieren den Typ der gemeinsamen Datenträger. Kontrollieren Sie die
+        Domänenmitgliedschaft von NODE2, bevor Sie ihn hinzufügen.
+      - >-
+        Der Cluster unterstützt nur Basisdatenträger. Für den Domänenbeitritt muss der DNS-Server der Domäne
+        erreichbar sein. Die Mitgliedschaft wird nach einem Neustart wirksam.
+      - - Konfigurieren Sie die IP-Adressen auf NODE1.
+        - >-
+          Wählen Sie in der Datenträgerverwaltung für beide gemeinsamen Datenträger „In Basisdatenträger
+          konvertieren“. Formatieren Sie die Datenträger als Laufwerke Q und S.
+        - Erstellen Sie das Konto svc-cluster und anschließend den Cluster.
+        - Schalten Sie NODE2 ein und konfigurieren Sie seine IP-Adressen.
+        - >-
+          Wählen Sie auf NODE2 „Systemsteuerung“ > „System“ > „Computername“ > „Ändern“ und nehmen Sie den
+          Server in die Domäne corp.example auf.
+        - Starten Sie NODE2 neu und fügen Sie ihn dann dem Cluster hinzu.
   exchange:
-    title: Exchange ist auf beiden Knoten installiert
+    title: Exchange auf beiden Knoten installieren
     steps:
-      msdtc: MSDTC online in der Cluster Group
-      setup: Exchange-Setup auf beiden Knoten ausgeführt
+      msdtc: MSDTC in der Cluster Group online schalten
+      setup: Exchange-Setup auf beiden Knoten ausführen
     hints:
-      - Setup verlangt einen Dienst, der eine Ressource des Clusters ist, und ein Verzeichnis, das Exchange kennt.
-      - Erstellen Sie einen Distributed Transaction Coordinator in der Gruppe Cluster Group. Bereiten Sie dann die Gesamtstruktur vor und danach die Domäne.
-      - - "Wählen Sie „Neu“, „Ressource“: MSDTC in Cluster Group, abhängig von Cluster Name und Disk Q, online."
-        - Starten Sie auf NODE1 Exchange-Setup und wählen Sie die Aktion „ForestPrep“, dann DomainPrep (oder setup /forestprep und setup /domainprep in der Eingabeaufforderung).
-        - Installieren Sie dann auf NODE1 und danach auf NODE2.
+      - >-
+        Exchange-Setup setzt voraus, dass ein bestimmter Windows-Dienst als Clusterressource ausgeführt wird.
+        Außerdem muss Active Directory für Exchange vorbereitet sein.
+      - >-
+        Erstellen Sie in der Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator.
+        Bereiten Sie dann zuerst die Gesamtstruktur und danach die Domäne vor.
+      - - >-
+          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf Cluster Group und wählen Sie
+          „Neu“ > „Ressource“.
+        - >-
+          Erstellen Sie die Ressource MSDTC vom Typ Distributed Transaction Coordinator. Behalten Sie beide
+          Knoten als mögliche Besitzer bei und fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
+        - Schalten Sie die Ressource MSDTC online.
+        - >-
+          Führen Sie Exchange-Setup auf NODE1 zuerst mit der Aktion „ForestPrep“ und dann mit „DomainPrep“
+          aus. Alternativ können Sie in der Eingabeaufforderung setup /forestprep und setup /domainprep
+          verwenden.
+        - Installieren Sie Exchange zuerst auf NODE1 und anschließend auf NODE2.
   mail:
-    title: Der virtuelle Server ist online, und die Benutzer haben Mail
+    title: EVS1 erstellen und online schalten
     steps:
-      name: EVS1 mit Adresse und Name online
-      attendant: Die Systemaufsicht von EVS1 online
-      store: Der Informationsspeicher online
+      name: IP-Adresse und Netzwerknamen online schalten
+      attendant: Systemaufsicht online schalten
+      store: Informationsspeicher online schalten
     hints:
-      - Der virtuelle Server ist eine Gruppe, und seine Teile haben eine Reihenfolge.
-      - Gruppe EVS1, IP-Adresse, Netzwerkname, der Datenträger; online schalten; dann die Systemaufsicht.
-      - - Wählen Sie in der Clusterverwaltung „Neu“, „Gruppe“, und nennen Sie sie EVS1.
-        - "Wählen Sie „Neu“, „Ressource“: IP-Adresse (10.1.0.31, 255.255.0.0, Public)."
-        - "Wählen Sie „Neu“, „Ressource“: Netzwerkname (EVS1, hängt von der Adresse ab)."
-        - Gruppe von Disk S nach EVS1 wechseln.
-        - EVS1 online schalten.
-        - "Wählen Sie „Neu“, „Ressource“: Systemaufsicht (hängt von Name und Datenträger ab, S:\\Exchsrvr)."
-        - EVS1 online schalten.
+      - >-
+        Ein virtueller Exchange-Server ist eine Clustergruppe. Die Abhängigkeiten bestimmen, in welcher
+        Reihenfolge Sie die Ressourcen erstellen müssen.
+      - >-
+        Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
+        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
+        und vom Datenträger abhängt.
+      - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
+        - >-
+          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
+          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
+          Public.
+        - >-
+          Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
+          Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
+        - Klicken Sie mit der rechten Maustaste auf Disk S und wählen Sie „Gruppe wechseln“ > EVS1.
+        - Schalten Sie die Gruppe EVS1 online.
+        - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
+        - >-
+          Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
+          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+        - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
-    title: Der Dienst eines Knotens ist gestorben, und die Benutzer haben wieder Mail
+    title: Absturz des Clusterdiensts überstehen
     hints:
-      - Der Knoten lebt weiter, nur sein Clusterdienst ist fort. Die anderen sehen keinen Unterschied.
-      - Beobachten Sie die Gruppen des anderen Knotens und den Dienst des ersten.
-      - - Nichts ist zu tun, wenn EVS1 auf beiden Knoten laufen darf.
-        - Ist er fehlgeschlagen, suchen Sie die Ressource mit dem Fehlerzeichen.
+      - Stürzt der Clusterdienst ab, gilt der Knoten als ausgefallen, obwohl Windows weiterläuft.
+      - >-
+        Beobachten Sie die Gruppen auf dem verbleibenden Knoten und den Clusterdienst auf dem betroffenen
+        Knoten.
+      - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
+        - >-
+          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource und beheben Sie die Ursache.
+          Schalten Sie die Gruppe dann online.
   redundancy:
-    title: Beide Knoten sind wieder Mitglieder
+    title: Redundanz wiederherstellen
     hints:
-      - Jemand startet den Dienst wieder. Wer?
-      - Der Dienststeuerungs-Manager startet einen gestorbenen Dienst neu; eine Minute später ist er beigetreten.
-      - - Warten Sie.
-        - Bleibt der Knoten inaktiv, starten Sie seinen Clusterdienst unter Dienste oder in der Clusterverwaltung.
+      - Wie reagiert Windows, wenn der Clusterdienst unerwartet beendet wird?
+      - >-
+        Der Dienststeuerungs-Manager startet den Clusterdienst automatisch neu. Nach etwa einer Minute tritt
+        der Knoten dem Cluster wieder bei.
+      - - Warten Sie, bis der Clusterdienst neu gestartet wurde.
+        - >-
+          Falls der Knoten inaktiv bleibt, starten Sie seinen Clusterdienst unter „Dienste“ oder in der
+          Clusterverwaltung.
 lessons:
-  - Datenträger, Domäne, Verzeichnis. Was nicht vorbereitet ist, findet nicht, wer es braucht, sondern der Assistent drei Schritte später.
-  - Ein zweiter Server, der einen gemeinsamen Datenträger sieht, bevor es einen Cluster gibt, kann ihn beschädigen. Aus ist der sichere Zustand.
-  - Einen Dienst, der stirbt, startet Windows wieder. Das Failover ist dann schon geschehen, und die Gruppe bleibt, wo sie hinging.
+  - >-
+    Prüfen Sie vorab Datenträger, Domänenmitgliedschaft und Active Directory. Eine fehlende Voraussetzung
+    führt oft erst mehrere Schritte später zu einem Fehler.
+  - >-
+    Greifen zwei Server ohne Cluster auf denselben Datenträger zu, können Daten beschädigt werden. Schalten
+    Sie den zweiten Server deshalb erst ein, wenn der Cluster erstellt ist.
+  - >-
+    Windows startet den Clusterdienst nach einem Absturz neu. Das Failover ist dann bereits erfolgt, und die
+    Gruppen bleiben auf dem anderen Knoten.

@@ -1,82 +1,127 @@
-title: Before the cluster
-summary: Two servers from another project, disks that somebody made dynamic, a forest that has never heard of Exchange. Prepare all of it, then build.
+title: Meet the cluster prerequisites
+summary: >-
+  Build an Exchange cluster on reused hardware. You will need to convert dynamic disks, join a server to the
+  domain, and prepare Active Directory.
 briefing:
   - >-
-    Thursday, eight o'clock. The servers and the array come from a project that was given up. They are wired, and wired well.
-    What is on them is another matter: the shared disks are dynamic, NODE2 has never been in the domain, and nobody has
-    prepared the directory for Exchange.
+    Situation: It is 8:00 AM on Thursday. You have two servers and a storage array from a canceled project.
+    The cabling is correct, but the shared disks are dynamic, NODE2 is not a domain member, and Active
+    Directory has not been prepared for Exchange. NODE1 is running, and NODE2 is off.
   - >-
-    NODE1 runs, NODE2 is off, and it should stay off until there is a cluster. Two hundred people are to have their mail from
-    here before the day is over.
-  - >-
-    Each thing that is not prepared is found sooner or later, by a wizard that warns or by a setup that refuses. It is quicker
-    to look first.
+    Task: Build the cluster and provide email for 200 users by the end of the day. To save time, check the
+    prerequisites before each installation step.
+  - "Constraints: Keep NODE2 turned off until you have created the cluster."
 plan:
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
-  - { label: Masks and gateway, value: "Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server" }
+  - label: Subnet masks and gateway
+    value: Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, service account svc-cluster" }
-  - { label: Disks, value: "disk 1 is the quorum, letter Q; disk 2 is for Exchange, letter S" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
+  - { label: Disks, value: "Disk 1: quorum, drive Q; disk 2: Exchange data, drive S" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
 objectives:
   cluster:
-    title: A cluster of two nodes is running
+    title: Build a two-node cluster
     steps:
-      first-addresses: Two addresses on the first node
-      disks: Shared disks formatted
-      account: An account for the Cluster service
-      first-node: The cluster with its first node
-      addresses: Two addresses on the second node
-      domain: Both nodes in the domain
-      second-node: The second node in the cluster
+      first-addresses: Set both IP addresses on the first node
+      disks: Format the shared disks
+      account: Create the Cluster service account
+      first-node: Create the cluster on the first node
+      addresses: Set both IP addresses on the second node
+      domain: Join the nodes to the domain
+      second-node: Add the second node
     hints:
-      - Look at the disks on NODE1 before you format them, and at the domain of NODE2 before you add it.
-      - A cluster takes basic disks only. A server joins a domain when it can ask the domain's DNS server, and is a member after a restart.
-      - - "On NODE1: set the addresses, in Disk Management revert both disks to basic, format them as Q and S, create svc-cluster, create the cluster."
-        - Then switch on NODE2, set its addresses, join corp.example (“Control Panel”, “System”, “Computer Name”, “Change”), restart it, and add it to the cluster.
+      - >-
+        Check the disk type before you format the shared disks. Before you add NODE2, check its domain
+        membership.
+      - >-
+        Shared cluster disks must be basic disks. To join a domain, a server must be able to reach the
+        domain's DNS server. Domain membership takes effect after a restart.
+      - - Configure the IP addresses on NODE1.
+        - >-
+          In Disk Management, select “Revert To Basic Disk” for each shared disk. Format the disks as drives Q
+          and S.
+        - Create the svc-cluster account, and then create the cluster.
+        - Turn on NODE2 and configure its IP addresses.
+        - >-
+          On NODE2, select “Control Panel” > “System” > “Computer Name” > “Change” and join the corp.example
+          domain.
+        - Restart NODE2, and then add it to the cluster.
   exchange:
-    title: Exchange is installed on both nodes
+    title: Install Exchange on both nodes
     steps:
-      msdtc: MSDTC online in the Cluster Group
-      setup: Exchange Setup run on both nodes
+      msdtc: Bring MSDTC online in the Cluster Group
+      setup: Run Exchange Setup on both nodes
     hints:
-      - Setup asks for a service that is a resource of the cluster, and for a directory that knows Exchange.
-      - Create a Distributed Transaction Coordinator in the Cluster Group. Then prepare the forest, and after it the domain.
-      - - "Choose “New”, “Resource”: MSDTC in Cluster Group, depends on Cluster Name and Disk Q, online."
-        - On NODE1 start Exchange Setup and choose the action “ForestPrep”, then DomainPrep (or setup /forestprep and setup /domainprep at the Command Prompt).
-        - Then install on NODE1 and after it on NODE2.
+      - >-
+        Exchange Setup requires a specific Windows service to be running as a cluster resource. Active
+        Directory must also be prepared for Exchange.
+      - >-
+        Create a Distributed Transaction Coordinator resource in the Cluster Group. Then prepare the forest
+        and the domain, in that order.
+      - - In Cluster Administrator, right-click Cluster Group and select “New” > “Resource”.
+        - >-
+          Create a Distributed Transaction Coordinator resource named MSDTC. Keep both nodes as possible
+          owners, and add Cluster Name and Disk Q as dependencies.
+        - Bring the MSDTC resource online.
+        - >-
+          On NODE1, run Exchange Setup with the “ForestPrep” action, and then run it again with “DomainPrep”.
+          Alternatively, run setup /forestprep and setup /domainprep at a command prompt.
+        - Install Exchange on NODE1. When Setup finishes, install Exchange on NODE2.
   mail:
-    title: The virtual server is online and the users have mail
+    title: Create EVS1 and bring it online
     steps:
-      name: EVS1 with address and name online
-      attendant: The System Attendant of EVS1 online
-      store: The Information Store online
+      name: Bring the IP address and network name online
+      attendant: Bring the System Attendant online
+      store: Bring the Information Store online
     hints:
-      - The virtual server is a group, and its parts have an order.
-      - Group EVS1, IP Address, Network Name, the disk; bring it online; then the System Attendant.
-      - - In Cluster Administrator choose “New”, “Group”, and name it EVS1.
-        - "Choose “New”, “Resource”: IP Address (10.1.0.31, 255.255.0.0, Public)."
-        - "Choose “New”, “Resource”: Network Name (EVS1, depends on the address)."
-        - “Change Group” of Disk S to EVS1.
-        - Bring EVS1 online.
-        - "Choose “New”, “Resource”: System Attendant (depends on name and disk, S:\\Exchsrvr)."
-        - Bring EVS1 online.
+      - An Exchange Virtual Server is a cluster group. Create its resources in dependency order.
+      - >-
+        Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
+        group and bring the group online. Then create the System Attendant resource, which depends on the
+        network name and the disk.
+      - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
+        - >-
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
+        - >-
+          Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
+          enter EVS1 as the network name.
+        - Right-click Disk S and select “Change Group” > EVS1.
+        - Bring the EVS1 group online.
+        - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
+        - >-
+          Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
+          Group, and use S:\Exchsrvr as the data directory.
+        - Bring the group online again to start the Exchange resources.
   survive:
-    title: The service of a node has died and the users have mail again
+    title: Survive a Cluster service crash
     hints:
-      - The node lives on, only its Cluster service is gone. The others do not see the difference.
-      - Watch the groups of the other node, and the service of the first.
-      - - Nothing has to be done if EVS1 may run on both nodes.
-        - If it failed, find the resource with the error mark.
+      - >-
+        If the Cluster service crashes on a node, the cluster treats that node as failed even though Windows
+        is still running.
+      - Monitor the groups on the surviving node and the Cluster service on the affected node.
+      - - If both nodes can host EVS1, the group fails over automatically.
+        - >-
+          If EVS1 does not come online, find the failed resource and fix the cause. Then bring the group
+          online.
   redundancy:
-    title: Both nodes are members again
+    title: Restore redundancy
     hints:
-      - Somebody starts the service again. Who?
-      - The Service Control Manager restarts a service that died; a minute later it has joined.
-      - - Wait.
-        - If the node stays Down, start its Cluster service in Services or in Cluster Administrator.
+      - How does Windows respond when the Cluster service stops unexpectedly?
+      - >-
+        The Service Control Manager restarts the Cluster service automatically. The node rejoins the cluster
+        after about a minute.
+      - - Wait for the Cluster service to restart.
+        - If the node remains down, start its Cluster service from Services or Cluster Administrator.
 lessons:
-  - Disks, domain, directory. What is not prepared is not found by the one who needs it but by the wizard that comes three steps later.
-  - A second server that sees a shared disk before there is a cluster can damage it. Off is the safe state.
-  - A service that dies is started again by Windows. The failover has happened by then, and the group stays where it went.
+  - >-
+    Check the disks, domain membership, and Active Directory before you begin. A missing prerequisite often
+    does not cause an error until several steps later.
+  - >-
+    Two servers can corrupt a shared disk if they both access it before the cluster exists. Keep the second
+    server off until you have created the cluster.
+  - >-
+    Windows restarts the Cluster service after a crash. By then, the groups have already failed over, and they
+    remain on the other node.

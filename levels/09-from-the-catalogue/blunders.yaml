@@ -1,16 +1,16 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Both controllers keep ID 7: as soon as NODE2 is on, neither sees a disk, and the cluster loses its quorum (T-15).
+  # Both controllers use SCSI ID 7. When NODE2 starts, both nodes lose the disks and quorum is lost (T-15).
   - id: leaves-both-at-seven
     leaveOut: [id]
     expect: { outcome: lost, unmet: [cluster, exchange, mail] }
 
-  # The array in the middle of the bus stays terminated: nothing on it is seen (T-15).
+  # The array is terminated in the middle of the bus, so no disks are detected (T-15).
   - id: terminates-the-middle
     leaveOut: [between]
     expect: { outcome: lost, unmet: [cluster, mail] }
 
-  # The server with SCSI on board is cheaper to wire, but its Windows has no Cluster service (L-1, L-45).
+  # The server with onboard SCSI runs Standard Edition, which has no Cluster service (L-1, L-45).
   - id: buys-the-wrong-edition
     leaveOut: [server, id]
     insert:
@@ -20,7 +20,7 @@ blunders:
           - { do: { type: setScsiId, port: NODE2/scsi1, id: 6 } }
     expect: { outcome: lost, unmet: [cluster, exchange], refused: analysis.failed }
 
-  # The other array is listed by itself only: it works, and nobody supports it (L-49).
+  # The basic array works, but it is not certified as part of a cluster solution (L-49).
   - id: buys-the-plain-array
     leaveOut: [array]
     insert:
@@ -29,7 +29,7 @@ blunders:
           - { do: { type: placeDevice, model: storage-array-basic, name: ARRAY1, rack: A, unit: 5 } }
     expect: { outcome: won }
 
-  # No bus at all: an array on the LAN, a network card more in each server, and the initiator of each logged on for good (T-18).
+  # A valid alternative: iSCSI with an extra network card and a persistent target on each node (T-18).
   - id: leaves-the-bus
     leaveOut: [cards, server, id, array, between, bus, priority]
     insert:
@@ -80,7 +80,8 @@ blunders:
           - { patience: 30m, do: { type: setNetworkPriority, networks: [Private, Public, iSCSI] } }
     expect: { outcome: won, medal: gold }
 
-  # The same, and NODE2 is told to log on for this once: after the restart into the domain it sees no disk, and the wizard will not have it (T-18).
+  # The iSCSI target on NODE2 is not persistent. After its restart, NODE2 has no shared disks and cannot be
+  # added to the cluster (T-18).
   - id: logs-on-for-once
     leaveOut: [cards, server, id, array, between, bus, priority]
     insert:
@@ -127,7 +128,8 @@ blunders:
           - { do: { type: logOnTarget, node: NODE2, target: ARRAY1, persistent: false } }
     expect: { outcome: lost, unmet: [cluster], refused: analysis.failed }
 
-  # A loop instead of the bus: two adapters and the array on one hub. It carries two nodes, and whoever leaves or joins it makes the other wait (T-16).
+  # A valid alternative: a Fibre Channel loop. It supports two nodes, and I/O pauses whenever a device joins
+  # or leaves (T-16).
   - id: takes-the-loop
     leaveOut: [cards, server, id, array, between, bus]
     insert:
@@ -146,7 +148,7 @@ blunders:
           - { do: { type: connectCable, cableKind: fc, from: NODE2/hba1, to: FC-HUB1/3 } }
     expect: { outcome: won, medal: gold }
 
-  # A move to see whether it works. Once is good practice.
+  # A single failover test is good practice and does not affect the medal.
   - id: tries-it
     insert:
       - after: online
@@ -154,7 +156,7 @@ blunders:
           - { untilObjective: mail, wait: 3m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 60 } }
 
-  # And home, and there once more.
+  # The group is moved three times. Only the first round trip counts as a failover test.
   - id: tries-it-thrice
     insert:
       - after: online
@@ -164,7 +166,7 @@ blunders:
           - { wait: 4m, patience: 5m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 600 } }
 
-  # "Just for a moment": the group is taken offline in office hours, and then somebody has a question.
+  # The group is left offline for several minutes during business hours.
   - id: takes-it-offline
     insert:
       - after: online

@@ -29,7 +29,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two kinds of server, arrays for a bus, a loop and the LAN: what fits together is for the trainee to see (L-45, L-49 to L-53).
+# The trainee must choose a compatible server and SCSI, Fibre Channel, or iSCSI storage (L-45, L-49 to L-53).
 shelf:
   units: 14
   devices:

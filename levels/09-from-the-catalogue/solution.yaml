@@ -1,4 +1,5 @@
-# The parts first, all of them with the power off: the same cards in the same slots, SCSI ids 7 and 6, the array between two ends (L-50 to L-53, T-15).
+# With the power off, install identical cards in matching slots. Use SCSI IDs 7 and 6, and leave the array
+# unterminated in the middle of the bus (L-50 to L-53, T-15).
 steps:
   - { name: cards, do: { type: fitCard, device: NODE1, slot: 1, card: network } }
   - { name: cards, do: { type: fitCard, device: NODE1, slot: 2, card: scsi } }
@@ -9,7 +10,7 @@ steps:
   - { name: array, do: { type: placeDevice, model: storage-array-scsi, name: ARRAY1, rack: A, unit: 5 } }
   - { name: between, do: { type: setTermination, port: ARRAY1/a0, terminated: false } }
 
-  # Cables: two feeds each, the public network, the heartbeat, one bus.
+  # Connect both power feeds, both networks, and the SCSI bus.
   - { do: { type: connectCable, cableKind: power, from: PDU-A/out1, to: NODE1/psu1 } }
   - { do: { type: connectCable, cableKind: power, from: UPS-A/out3, to: NODE1/psu2 } }
   - { do: { type: connectCable, cableKind: power, from: PDU-A/out2, to: NODE2/psu1 } }
@@ -24,7 +25,7 @@ steps:
   - { do: { type: pressPowerButton, device: ARRAY1 } }
   - { do: { type: pressPowerButton, device: NODE1 } }
 
-  # Windows on NODE1 with NODE2 off (L-56), then the cluster.
+  # Configure NODE1 and create the cluster while NODE2 is off (L-56).
   - patience: 20m
     do:
       type: configureConnection
@@ -71,7 +72,7 @@ steps:
       password: Heart-8eat
       quorumDisk: Q
 
-  # NODE2 joins the domain, which takes a restart, and then the cluster (L-46).
+  # Join NODE2 to the domain, restart it, and add it to the cluster (L-46).
   - { patience: 30m, do: { type: pressPowerButton, device: NODE2 } }
   - patience: 20m
     do:
@@ -104,7 +105,7 @@ steps:
   - { patience: 30m, do: { type: setNetworkProperties, network: Private, role: internal } }
   - { name: priority, do: { type: setNetworkPriority, networks: [Private, Public] } }
 
-  # MSDTC, Exchange on both nodes.
+  # Create MSDTC and install Exchange on both nodes.
   - patience: 30m
     do:
       type: createResource
@@ -130,7 +131,7 @@ steps:
       components: [messaging, systemManagement]
       path: C:\Program Files\Exchsrvr
 
-  # The EVS.
+  # Create the EVS.
   - untilObjective: exchange
     do: { type: createGroup, group: EVS1, description: First Exchange virtual server, preferredOwners: [] }
   - do:
@@ -171,7 +172,7 @@ steps:
         dataDirectory: S:\Exchsrvr
   - { name: online, patience: 10m, do: { type: onlineGroup, group: EVS1 } }
 
-  # After the power loss the other node has EVS1; the dead one comes back on two feeds.
+  # After the failover, reconnect the failed node to both power feeds and turn it on.
   - { name: restore, untilObjective: survive, do: { type: connectCable, cableKind: power, from: "{hit}/psu1", to: PDU-A/out6 } }
   - { name: restore, wait: 20s, do: { type: connectCable, cableKind: power, from: "{hit}/psu2", to: UPS-A/out6 } }
   - { name: restore, wait: 10s, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }

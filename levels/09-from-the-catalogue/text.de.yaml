@@ -1,93 +1,165 @@
-title: Aus dem Katalog
-summary: Ein leerer Server, ein Regal voller Teile und kein Speichersystem. Wählen Sie, was einen Cluster an einem SCSI-Bus ergibt, bauen Sie es ein, und legen Sie los.
+title: Clusterhardware auswählen
+summary: >-
+  Wählen Sie einen zweiten Server, ein Speichersystem und Steckkarten aus. Bauen Sie daraus einen Cluster mit
+  gemeinsamem SCSI-Bus auf.
 briefing:
   - >-
-    Freitag, acht Uhr. Es gibt Geld für einen kleinen Cluster und keinen Berater. NODE1 steht im Rack, wie er geliefert wurde: ein
-    Netzwerkadapter, drei leere Steckplätze. Der Rest liegt im Teileregal: Server, Speichersysteme und Karten, mehr, als Sie brauchen.
+    Situation: Es ist Freitag, 8:00 Uhr. Das Budget für einen kleinen Cluster ist genehmigt, die Planung
+    übernehmen Sie selbst. NODE1 ist bereits eingebaut und hat einen Netzwerkadapter sowie drei freie
+    Steckplätze. Das Teileregal enthält mehr Server, Speichersysteme und Karten, als Sie benötigen.
   - >-
-    Nicht alles im Regal gehört in einen Cluster. Sehen Sie auf die Edition von Windows, auf die Liste der Clusterhardware und
-    darauf, was ein zweiter Knoten haben muss, damit er dem ersten gleicht. Was Sie auspacken, ist eingestellt wie ab Werk.
+    Aufgabe: Bauen Sie bis heute Abend einen Exchange-Cluster mit zwei Knoten für 200 Benutzer auf. Schließen
+    Sie das Speichersystem zwischen den beiden Servern an einen parallelen SCSI-Bus an. Alternativ können Sie
+    das iSCSI-Speichersystem mit dem vorhandenen Switch verbinden.
   - >-
-    Die gemeinsamen Datenträger hängen an einem parallelen SCSI-Bus mit zwei Servern an seinen Enden oder, wenn Sie das
-    Speichersystem für das LAN nehmen, an dem Switch, der schon da ist. Zweihundert Menschen sollen heute Abend ihre Mail von dort
-    bekommen.
+    Vorgaben: Nicht alle Teile eignen sich für einen Cluster. Beachten Sie die Windows-Edition und die Liste
+    der unterstützten Clusterhardware. Statten Sie beide Knoten identisch aus. Alle Teile haben noch ihre
+    Werkseinstellungen.
 plan:
-  - { label: Platz, value: "NODE2 unter NODE1, das Speichersystem unter dem Domänencontroller" }
-  - { label: Karten, value: "Steckplatz 1 Netzwerk, Steckplatz 2 SCSI, in beiden Servern" }
-  - { label: Bus, value: "NODE1 mit ID 7 am einen Ende, NODE2 mit ID 6 am anderen, dazwischen das Speichersystem" }
-  - { label: Oder über das LAN, value: "eine zweite Netzwerkkarte statt SCSI: iSCSI 192.168.130.1 und 192.168.130.2, Portal 192.168.130.101" }
+  - { label: Einbauplätze, value: "NODE2 unter NODE1; Speichersystem unter dem Domänencontroller" }
+  - { label: Karten pro Server, value: "Netzwerkkarte in Steckplatz 1, SCSI-Controller in Steckplatz 2" }
+  - { label: SCSI-Bus, value: "NODE1 (ID 7) und NODE2 (ID 6) an den Enden, dazwischen das Speichersystem" }
+  - label: Alternative mit iSCSI
+    value: >-
+      Zweite Netzwerkkarte statt SCSI; Adressen 192.168.130.1 und 192.168.130.2; Zielportal 192.168.130.101
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
-  - { label: Masken und Gateway, value: "Public 255.255.0.0, Gateway 10.1.0.1; Private 255.255.255.0, kein Gateway, kein DNS-Server" }
+  - label: Subnetzmasken und Gateway
+    value: Public 255.255.0.0, Gateway 10.1.0.1; Private 255.255.255.0, kein Gateway, kein DNS-Server
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Dienstkonto svc-cluster" }
-  - { label: Datenträger, value: "Datenträger 1 ist das Quorum, Buchstabe Q; Datenträger 2 ist für Exchange, Buchstabe S" }
+  - label: Datenträger
+    value: "Datenträger 1: Quorum, Laufwerk Q; Datenträger 2: Exchange-Daten, Laufwerk S"
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Daten in S:\\Exchsrvr" }
 objectives:
   cluster:
-    title: Ein Cluster aus zwei Knoten läuft
+    title: Cluster mit zwei Knoten erstellen
     steps:
-      server: Ein zweiter Server im Rack
-      power: Strom aus zwei Quellen für Knoten und Speichersystem
-      networks: Zwei Netzwerkkabel in jedem Knoten
-      first-addresses: Zwei Adressen auf dem ersten Knoten
-      disks: Gemeinsame Datenträger formatiert
-      account: Ein Konto für den Clusterdienst
-      first-node: Der Cluster mit seinem ersten Knoten
-      addresses: Zwei Adressen auf dem zweiten Knoten
-      domain: Beide Knoten in der Domäne
-      second-node: Der zweite Knoten im Cluster
+      server: Zweiten Server einbauen
+      power: Knoten und Speichersystem an beide Stromkreise anschließen
+      networks: Knoten mit beiden Netzwerken verbinden
+      first-addresses: IP-Adressen des ersten Knotens festlegen
+      disks: Gemeinsame Datenträger formatieren
+      account: Clusterdienstkonto erstellen
+      first-node: Cluster auf dem ersten Knoten erstellen
+      addresses: IP-Adressen des zweiten Knotens festlegen
+      domain: Knoten in die Domäne aufnehmen
+      second-node: Zweiten Knoten hinzufügen
     hints:
-      - Öffnen Sie das Teileregal, bevor Sie eine Konsole öffnen. Ein Knoten braucht zwei Netzwerkadapter und einen Controller für den gemeinsamen Bus.
-      - Nehmen Sie einen Server mit der Edition von NODE1, und geben Sie beiden die gleichen Karten. An einem Bus kommt keine ID zweimal vor, beide Enden sind abgeschlossen und nichts dazwischen.
-      - - "Teileregal, solange alles aus ist: eine Netzwerkkarte in Steckplatz 1 und einen SCSI-Controller in Steckplatz 2 von NODE1; der Server mit drei Steckplätzen als NODE2, mit den gleichen Karten; das für Cluster aufgeführte Speichersystem als ARRAY1."
-        - "Verkabelungsliste, Einstellungen: SCSI-ID 6 für NODE2, „Abgeschlossen“ aus für ARRAY1."
-        - "Kabel: je zwei Einspeisungen, NIC1 zum Switch, NIC2 zu NIC2, SCSI1 zu A0 und zu B0."
-        - ARRAY1 und NODE1 einschalten, Adressen einstellen, die Datenträger als Q und S formatieren, svc-cluster und den Cluster erstellen.
-        - "Dann NODE2: Adressen, corp.example, Neustart, hinzufügen."
+      - >-
+        Öffnen Sie zuerst das Teileregal. Jeder Knoten benötigt zwei Netzwerkadapter und einen Controller für
+        den gemeinsamen Bus.
+      - >-
+        Wählen Sie einen Server mit derselben Windows-Edition wie NODE1 und bauen Sie in beide Server die
+        gleichen Karten ein. Jedes Gerät am Bus benötigt eine eindeutige SCSI-ID. Terminieren Sie den Bus nur
+        an den beiden Enden.
+      - - >-
+          Wählen Sie „Teileregal“. Bauen Sie den Server mit drei Steckplätzen als NODE2 und das für Cluster
+          zertifizierte SCSI-Speichersystem als ARRAY1 ein.
+        - >-
+          Bauen Sie in beide ausgeschalteten Knoten je eine Netzwerkkarte (Steckplatz 1) und einen
+          SCSI-Controller (Steckplatz 2) ein.
+        - >-
+          Legen Sie unter „Verkabelungsliste“ > „Einstellungen“ für NODE2 die SCSI-ID 6 fest und deaktivieren
+          Sie die Terminierung von ARRAY1.
+        - >-
+          Schließen Sie die Knoten und das Speichersystem an beide Stromkreise an. Verbinden Sie die
+          NIC1-Anschlüsse mit dem Switch und die NIC2-Anschlüsse miteinander.
+        - Verbinden Sie SCSI1 von NODE1 mit Anschluss A0 und SCSI1 von NODE2 mit Anschluss B0 an ARRAY1.
+        - >-
+          Schalten Sie ARRAY1 und NODE1 ein und konfigurieren Sie die IP-Adressen von NODE1. Initialisieren
+          Sie die gemeinsamen Datenträger und formatieren Sie sie als Laufwerke Q und S.
+        - Erstellen Sie das Konto svc-cluster und anschließend den Cluster.
+        - Schalten Sie NODE2 ein und konfigurieren Sie seine IP-Adressen.
+        - >-
+          Wählen Sie auf NODE2 „Systemsteuerung“ > „System“ > „Computername“ > „Ändern“ und nehmen Sie den
+          Server in die Domäne corp.example auf.
+        - Starten Sie NODE2 neu und fügen Sie ihn dann dem Cluster hinzu.
   exchange:
-    title: Exchange ist auf beiden Knoten installiert
+    title: Exchange auf beiden Knoten installieren
     steps:
-      msdtc: MSDTC online in der Cluster Group
-      setup: Exchange-Setup auf beiden Knoten ausgeführt
+      msdtc: MSDTC in der Cluster Group online schalten
+      setup: Exchange-Setup auf beiden Knoten ausführen
     hints:
-      - Setup verlangt einen Dienst, der eine Ressource des Clusters ist.
-      - Erstellen Sie einen Distributed Transaction Coordinator in der Gruppe Cluster Group. Installieren Sie dann einen Knoten nach dem anderen.
-      - - "Wählen Sie „Neu“, „Ressource“: MSDTC in Cluster Group, abhängig von Cluster Name und Disk Q, online."
-        - Exchange-Setup auf NODE1, dann auf NODE2.
+      - Exchange-Setup setzt voraus, dass ein bestimmter Windows-Dienst als Clusterressource ausgeführt wird.
+      - >-
+        Erstellen Sie in der Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator.
+        Installieren Sie Exchange dann nacheinander auf beiden Knoten.
+      - - >-
+          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf Cluster Group und wählen Sie
+          „Neu“ > „Ressource“.
+        - >-
+          Erstellen Sie die Ressource MSDTC vom Typ Distributed Transaction Coordinator. Behalten Sie beide
+          Knoten als mögliche Besitzer bei und fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
+        - Schalten Sie die Ressource MSDTC online.
+        - Installieren Sie Exchange zuerst auf NODE1 und anschließend auf NODE2.
   mail:
-    title: Der virtuelle Server ist online, und die Benutzer haben Mail
+    title: EVS1 erstellen und online schalten
     steps:
-      name: EVS1 mit Adresse und Name online
-      attendant: Die Systemaufsicht von EVS1 online
-      store: Der Informationsspeicher online
+      name: IP-Adresse und Netzwerknamen online schalten
+      attendant: Systemaufsicht online schalten
+      store: Informationsspeicher online schalten
     hints:
-      - Der virtuelle Server ist eine Gruppe, und seine Teile haben eine Reihenfolge.
-      - Gruppe EVS1, IP-Adresse, Netzwerkname, der Datenträger; online schalten; dann die Systemaufsicht.
-      - - Wählen Sie in der Clusterverwaltung „Neu“, „Gruppe“, und nennen Sie sie EVS1.
-        - "Wählen Sie „Neu“, „Ressource“: IP-Adresse (10.1.0.31, 255.255.0.0, Public)."
-        - "Wählen Sie „Neu“, „Ressource“: Netzwerkname (EVS1, hängt von der Adresse ab)."
-        - Gruppe von Disk S nach EVS1 wechseln.
-        - EVS1 online schalten.
-        - "Wählen Sie „Neu“, „Ressource“: Systemaufsicht (hängt von Name und Datenträger ab, S:\\Exchsrvr)."
-        - EVS1 online schalten.
+      - >-
+        Ein virtueller Exchange-Server ist eine Clustergruppe. Die Abhängigkeiten bestimmen, in welcher
+        Reihenfolge Sie die Ressourcen erstellen müssen.
+      - >-
+        Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
+        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
+        und vom Datenträger abhängt.
+      - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
+        - >-
+          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
+          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
+          Public.
+        - >-
+          Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
+          Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
+        - Klicken Sie mit der rechten Maustaste auf Disk S und wählen Sie „Gruppe wechseln“ > EVS1.
+        - Schalten Sie die Gruppe EVS1 online.
+        - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
+        - >-
+          Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
+          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+        - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
-    title: Ein Knoten hat seinen Strom verloren, und die Benutzer haben wieder Mail
+    title: Stromausfall an einem Knoten überstehen
     hints:
-      - Ein Knoten, der ausgeht, lässt sein Ende des Busses abgeschlossen. Der andere übernimmt die Datenträger.
-      - Beobachten Sie die Gruppe EVS1 in der Clusterverwaltung.
-      - - Nichts ist zu tun, wenn EVS1 auf beiden Knoten laufen darf.
-        - Ist er fehlgeschlagen, suchen Sie die Ressource mit dem Fehlerzeichen.
+      - >-
+        Der Bus bleibt auch bei einem Stromausfall an einem Knoten terminiert. Der andere Knoten kann die
+        Datenträger daher übernehmen.
+      - >-
+        Öffnen Sie die Clusterverwaltung auf dem verbleibenden Knoten und beobachten Sie das Failover von
+        EVS1.
+      - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
+        - >-
+          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource und beheben Sie die Ursache.
+          Schalten Sie die Gruppe dann online.
   redundancy:
-    title: Beide Knoten sind wieder Mitglieder, jeder mit zwei Einspeisungen
+    title: Redundanz wiederherstellen
     hints:
-      - Der tote Knoten hat keinen Strom. Sehen Sie sich seine Netzteile an.
-      - Zwei Einspeisungen, von der Steckdosenleiste und von der USV; dann der Netzschalter.
-      - - Stecken Sie beide Netzteile des toten Knotens ein, eines in PDU-A und eines in UPS-A, und drücken Sie seinen Netzschalter.
-        - Er tritt von selbst bei.
+      - Der ausgefallene Knoten hat keinen Strom. Prüfen Sie seine Netzteile.
+      - Schließen Sie den Knoten wieder an die Steckdosenleiste und die USV an und schalten Sie ihn ein.
+      - - >-
+          Schließen Sie ein Netzteil des ausgefallenen Knotens an PDU-A und das andere an UPS-A an. Drücken
+          Sie dann den Netzschalter.
+        - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
 lessons:
-  - Jeder Controller verlässt das Werk mit ID 7. Zwei davon an einem Bus sehen nichts, und ein laufender Cluster verliert sein Quorum in dem Augenblick, in dem der zweite eingeschaltet wird.
-  - Ein paralleler SCSI-Bus hat zwei Enden, beide abgeschlossen, und nichts Abgeschlossenes dazwischen. Er trägt zwei Knoten und niemals einen dritten; für mehr gibt es Fibre Channel mit einem Switch.
-  - Ein Hub macht aus allem, was in ihm steckt, eine einzige Fibre-Channel-Schleife. Auch sie trägt zwei Knoten, und wann immer an ihr etwas kommt oder geht, warten alle anderen, bis sie neu initialisiert ist.
-  - Ein Speichersystem am LAN braucht keinen Bus und trägt acht Knoten. Jeder Server sieht dessen Datenträger, solange sein iSCSI-Initiator angemeldet ist, und nach einem Neustart nur, wenn das Ziel ein beständiges ist.
-  - Die Liste der Clusterhardware nennt ganze Lösungen. Teile, die funktionieren, sind noch kein Cluster, den jemand unterstützt.
+  - >-
+    SCSI-Controller verwenden ab Werk die ID 7. Haben zwei Controller an einem Bus dieselbe ID, kann keiner
+    auf die Datenträger zugreifen. Der Cluster verliert dann das Quorum, sobald Sie den zweiten Knoten
+    einschalten.
+  - >-
+    Ein paralleler SCSI-Bus muss an beiden Enden terminiert sein, dazwischen jedoch nicht. Er unterstützt nur
+    zwei Knoten. Für größere Cluster eignet sich Fibre Channel mit Switch.
+  - >-
+    Ein Fibre-Channel-Hub verbindet alle Geräte zu einer Schleife (Arbitrated Loop), die ebenfalls nur zwei
+    Knoten unterstützt. Wird ein Gerät hinzugefügt oder entfernt, sind alle Zugriffe unterbrochen, bis die
+    Schleife neu initialisiert ist.
+  - >-
+    Ein iSCSI-Speichersystem wird über das Netzwerk angebunden und unterstützt bis zu acht Knoten. Ein Server
+    kann nur auf die Datenträger zugreifen, solange sein iSCSI-Initiator angemeldet ist. Nach einem Neustart
+    werden nur beständige Ziele automatisch wieder verbunden.
+  - >-
+    Clusterhardware wird als Gesamtlösung zertifiziert. Eine funktionierende Kombination von Einzelkomponenten
+    ist nicht automatisch eine unterstützte Konfiguration.

@@ -1,92 +1,149 @@
-title: From the catalogue
-summary: One bare server, a shelf full of parts and no array. Choose what makes a cluster on one SCSI bus, fit it, and build.
+title: Choose cluster hardware
+summary: >-
+  Choose and install a second server, a storage array, and adapter cards. Then build a cluster on a shared
+  SCSI bus.
 briefing:
   - >-
-    Friday, eight o'clock. There is money for a small cluster and no consultant. NODE1 stands in the rack as it was delivered: one
-    network adapter, three empty slots. The rest lies on the parts shelf: servers, arrays and cards, more than you need.
+    Situation: It is 8:00 AM on Friday. You have a budget for a small cluster but must design it yourself.
+    NODE1 is in the rack with one network adapter and three empty slots. The parts shelf holds more servers,
+    storage arrays, and cards than you need.
   - >-
-    Not everything on the shelf belongs into a cluster. Look at the edition of Windows, at the list of cluster hardware, and at
-    what a second node has to have so that it is like the first. What you take out of its box is set as the factory left it.
+    Task: Build a two-node cluster that provides email for 200 users by this evening. Connect the storage
+    array to a parallel SCSI bus with one server at each end. Alternatively, connect the iSCSI array to the
+    existing switch.
   - >-
-    The shared disks hang on one parallel SCSI bus with two servers at its ends, or, if you take the array for the LAN, on the
-    switch that is there. Two hundred people are to have their mail from it tonight.
+    Constraints: Some parts are not suitable for a cluster. Check the Windows edition and the list of
+    supported cluster hardware, and equip both nodes identically. All parts have their factory default
+    settings.
 plan:
-  - { label: Place, value: "NODE2 below NODE1, the array below the domain controller" }
-  - { label: Cards, value: "slot 1 network, slot 2 SCSI, in both servers" }
-  - { label: Bus, value: "NODE1 with ID 7 at one end, NODE2 with ID 6 at the other, the array between them" }
-  - { label: Or over the LAN, value: "a second network card instead of SCSI: iSCSI 192.168.130.1 and 192.168.130.2, portal 192.168.130.101" }
+  - { label: Rack positions, value: "NODE2 below NODE1; storage array below the domain controller" }
+  - { label: Cards in each server, value: "Network adapter in slot 1, SCSI controller in slot 2" }
+  - { label: SCSI bus, value: "NODE1 (ID 7) and NODE2 (ID 6) at the ends, with the array between them" }
+  - label: iSCSI alternative
+    value: >-
+      Second network card instead of SCSI; addresses 192.168.130.1 and 192.168.130.2; target portal
+      192.168.130.101
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
-  - { label: Masks and gateway, value: "Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server" }
+  - label: Subnet masks and gateway
+    value: Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, service account svc-cluster" }
-  - { label: Disks, value: "disk 1 is the quorum, letter Q; disk 2 is for Exchange, letter S" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
+  - { label: Disks, value: "Disk 1: quorum, drive Q; disk 2: Exchange data, drive S" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
 objectives:
   cluster:
-    title: A cluster of two nodes is running
+    title: Build a two-node cluster
     steps:
-      server: A second server in the rack
-      power: Power from two feeds for nodes and array
-      networks: Two network cables in each node
-      first-addresses: Two addresses on the first node
-      disks: Shared disks formatted
-      account: An account for the Cluster service
-      first-node: The cluster with its first node
-      addresses: Two addresses on the second node
-      domain: Both nodes in the domain
-      second-node: The second node in the cluster
+      server: Install a second server in the rack
+      power: Connect the nodes and array to both power feeds
+      networks: Connect both networks to each node
+      first-addresses: Set both IP addresses on the first node
+      disks: Format the shared disks
+      account: Create the Cluster service account
+      first-node: Create the cluster on the first node
+      addresses: Set both IP addresses on the second node
+      domain: Join the nodes to the domain
+      second-node: Add the second node
     hints:
-      - Open the parts shelf before you open a console. A node needs two network adapters and a controller for the shared bus.
-      - Take a server with the edition of NODE1 and give both the same cards. On a bus no ID is there twice, and both ends are terminated and nothing between.
-      - - "“Parts shelf”, with everything off: a network card into slot 1 and a SCSI controller into slot 2 of NODE1; the server with three slots as NODE2, with the same cards; the array that is listed for clusters as ARRAY1."
-        - "“Wiring list”, “Settings”: SCSI ID 6 for NODE2, Terminated off for ARRAY1."
-        - "Cables: two feeds each, NIC1 to the switch, NIC2 to NIC2, SCSI1 to A0 and to B0."
-        - Switch on ARRAY1 and NODE1, set addresses, format the disks as Q and S, create svc-cluster and the cluster.
-        - "Then NODE2: addresses, corp.example, restart, add it."
+      - Start at the parts shelf. Each node needs two network adapters and a controller for the shared bus.
+      - >-
+        Choose a server with the same Windows edition as NODE1, and install identical cards in both servers.
+        Each device on the bus needs a unique SCSI ID. Terminate the bus only at its two ends.
+      - - >-
+          Select “Parts shelf”. Install the three-slot server as NODE2 and the cluster-certified SCSI array as
+          ARRAY1.
+        - With the power off, install a network card in slot 1 and a SCSI controller in slot 2 of each node.
+        - >-
+          Under “Wiring list” > “Settings”, set the SCSI ID for NODE2 to 6 and turn off termination for
+          ARRAY1.
+        - >-
+          Connect the nodes and the array to both power feeds. Connect the NIC1 ports to the switch and the
+          NIC2 ports to each other.
+        - Connect SCSI1 on NODE1 to port A0 on ARRAY1. Connect SCSI1 on NODE2 to port B0.
+        - >-
+          Turn on ARRAY1 and NODE1. On NODE1, configure the IP addresses, initialize the shared disks, and
+          format them as drives Q and S.
+        - Create the svc-cluster account, and then create the cluster.
+        - Turn on NODE2 and configure its IP addresses.
+        - >-
+          On NODE2, select “Control Panel” > “System” > “Computer Name” > “Change” and join the corp.example
+          domain.
+        - Restart NODE2, and then add it to the cluster.
   exchange:
-    title: Exchange is installed on both nodes
+    title: Install Exchange on both nodes
     steps:
-      msdtc: MSDTC online in the Cluster Group
-      setup: Exchange Setup run on both nodes
+      msdtc: Bring MSDTC online in the Cluster Group
+      setup: Run Exchange Setup on both nodes
     hints:
-      - Setup asks for a service that is a resource of the cluster.
-      - Create a Distributed Transaction Coordinator in the Cluster Group. Then install, one node after the other.
-      - - "Choose “New”, “Resource”: MSDTC in Cluster Group, depends on Cluster Name and Disk Q, online."
-        - Exchange Setup on NODE1, then on NODE2.
+      - Exchange Setup requires a specific Windows service to be running as a cluster resource.
+      - >-
+        Create a Distributed Transaction Coordinator resource in the Cluster Group. Then install Exchange on
+        one node at a time.
+      - - In Cluster Administrator, right-click Cluster Group and select “New” > “Resource”.
+        - >-
+          Create a Distributed Transaction Coordinator resource named MSDTC. Keep both nodes as possible
+          owners, and add Cluster Name and Disk Q as dependencies.
+        - Bring the MSDTC resource online.
+        - Install Exchange on NODE1. When Setup finishes, install Exchange on NODE2.
   mail:
-    title: The virtual server is online and the users have mail
+    title: Create EVS1 and bring it online
     steps:
-      name: EVS1 with address and name online
-      attendant: The System Attendant of EVS1 online
-      store: The Information Store online
+      name: Bring the IP address and network name online
+      attendant: Bring the System Attendant online
+      store: Bring the Information Store online
     hints:
-      - The virtual server is a group, and its parts have an order.
-      - Group EVS1, IP Address, Network Name, the disk; bring it online; then the System Attendant.
-      - - In Cluster Administrator choose “New”, “Group”, and name it EVS1.
-        - "Choose “New”, “Resource”: IP Address (10.1.0.31, 255.255.0.0, Public)."
-        - "Choose “New”, “Resource”: Network Name (EVS1, depends on the address)."
-        - “Change Group” of Disk S to EVS1.
-        - Bring EVS1 online.
-        - "Choose “New”, “Resource”: System Attendant (depends on name and disk, S:\\Exchsrvr)."
-        - Bring EVS1 online.
+      - An Exchange Virtual Server is a cluster group. Create its resources in dependency order.
+      - >-
+        Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
+        group and bring the group online. Then create the System Attendant resource, which depends on the
+        network name and the disk.
+      - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
+        - >-
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
+        - >-
+          Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
+          enter EVS1 as the network name.
+        - Right-click Disk S and select “Change Group” > EVS1.
+        - Bring the EVS1 group online.
+        - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
+        - >-
+          Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
+          Group, and use S:\Exchsrvr as the data directory.
+        - Bring the group online again to start the Exchange resources.
   survive:
-    title: A node has lost its power and the users have mail again
+    title: Survive a power failure on one node
     hints:
-      - A node that goes dark leaves its end of the bus terminated. The other one takes the disks.
-      - Watch the group EVS1 in Cluster Administrator.
-      - - Nothing has to be done if EVS1 may run on both nodes.
-        - If it failed, find the resource with the error mark.
+      - The bus remains terminated when a node loses power, so the other node can take over the disks.
+      - Open Cluster Administrator on the surviving node and watch EVS1 fail over.
+      - - If both nodes can host EVS1, the group fails over automatically.
+        - >-
+          If EVS1 does not come online, find the failed resource and fix the cause. Then bring the group
+          online.
   redundancy:
-    title: Both nodes are members again, each on two feeds
+    title: Restore redundancy
     hints:
-      - The dead node has no power. Look at its supplies.
-      - Two feeds, from the strip and from the UPS; then the power button.
-      - - Plug both supplies of the dead node in, one into PDU-A and one into UPS-A, and press its power button.
-        - It joins by itself.
+      - The failed node has no power. Check its power supplies.
+      - Reconnect the node to both the power strip and the UPS, and then turn it on.
+      - - >-
+          On the failed node, connect one power supply to PDU-A and the other to UPS-A. Then press the power
+          button.
+        - Wait for Windows to start. The node rejoins the cluster automatically.
 lessons:
-  - Every controller leaves the factory with ID 7. Two of them on one bus see nothing, and a running cluster loses its quorum the moment the second one is switched on.
-  - A parallel SCSI bus has two ends, both terminated, and nothing terminated between them. It carries two nodes and never a third; for more there is Fibre Channel with a switch.
-  - A hub makes one Fibre Channel loop of all that is plugged into it. It carries two nodes as well, and whenever something on it comes or goes, everybody else waits until it has been initialised anew.
-  - An array on the LAN needs no bus and carries eight nodes. Each server sees its disks while its iSCSI initiator is logged on, and after a restart only if the target is a persistent one.
-  - The list of cluster hardware names whole solutions. Parts that work are not yet a cluster that somebody supports.
+  - >-
+    SCSI controllers use ID 7 by default. If two controllers on a bus have the same ID, neither can access the
+    disks, and the cluster loses quorum as soon as you turn on the second node.
+  - >-
+    A parallel SCSI bus must be terminated at both ends and nowhere else. It supports only two nodes. For
+    larger clusters, you can use switched Fibre Channel.
+  - >-
+    A Fibre Channel hub connects devices in an arbitrated loop, which also supports only two nodes. Whenever a
+    device joins or leaves the loop, I/O pauses while the loop reinitializes.
+  - >-
+    An iSCSI array connects over the network and supports up to eight nodes. A server can access the disks
+    only while its iSCSI initiator is logged on. To reconnect automatically after a restart, make the target
+    persistent.
+  - >-
+    Cluster hardware is certified as a complete solution. A combination of components can work correctly and
+    still be unsupported.

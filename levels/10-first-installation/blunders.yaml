@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The cheapest CD: the wizard finds no Cluster service (L-1).
+  # Standard Edition does not include the Cluster service (L-1).
   - id: standard-edition
     leaveOut: [edition-1, edition-2]
     insert:
@@ -24,7 +24,7 @@ blunders:
               password: Adm1n-room
     expect: { outcome: lost, unmet: [cluster, exchange, mail], refused: analysis.failed }
 
-  # Datacenter on the second one: it can cluster, but not with Enterprise (L-45).
+  # Datacenter and Enterprise nodes cannot be mixed in one cluster (L-45).
   - id: two-editions
     leaveOut: [edition-2]
     insert:
@@ -40,12 +40,12 @@ blunders:
               password: Adm1n-room
     expect: { outcome: lost, unmet: [cluster, exchange, mail], refused: analysis.failed }
 
-  # Nobody looks at the clock of NODE2: the domain does not take it, and so the cluster does not (F-31).
+  # Clock skew prevents NODE2 from joining the domain, and therefore the cluster (F-31).
   - id: leaves-the-clock
     leaveOut: [clock]
     expect: { outcome: lost, unmet: [cluster, exchange, mail], refused: clock.skewed }
 
-  # Both servers on, and the disk for Exchange given its letter on both: the volume is lost (L-41, L-56).
+  # Both servers mount the Exchange disk before the cluster exists, which corrupts the volume (L-41, L-56).
   - id: both-at-the-disks
     leaveOut: [alone, second]
     insert:
@@ -57,12 +57,12 @@ blunders:
           - { wait: 1m, do: { type: changeDriveLetter, node: NODE2, disk: 2, letter: S } }
     expect: { outcome: lost, unmet: [mail], refused: resource.unknown }
 
-  # The server that hangs is left as it is: the users have mail, but there is no spare any more.
+  # Failover succeeds, but the unresponsive node is never restarted.
   - id: leaves-it-hanging
     leaveOut: [restore]
     expect: { outcome: lost, unmet: [redundancy] }
 
-  # A move to see whether it works. Once is good practice.
+  # A single failover test is good practice and does not affect the medal.
   - id: tries-it
     insert:
       - after: online
@@ -70,7 +70,7 @@ blunders:
           - { untilObjective: mail, wait: 3m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 50 } }
 
-  # And home, and there once more.
+  # The group is moved three times. Only the first round trip counts as a failover test.
   - id: tries-it-thrice
     insert:
       - after: online
@@ -80,7 +80,7 @@ blunders:
           - { wait: 4m, patience: 5m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 400 } }
 
-  # "Just for a moment": the group is taken offline in office hours, and then somebody has a question.
+  # The group is left offline for several minutes during business hours.
   - id: takes-it-offline
     insert:
       - after: online

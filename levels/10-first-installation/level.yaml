@@ -34,7 +34,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# The wiring is as it should be; nothing is installed on the servers, and the array is off (L-56).
+# The cabling is correct. The servers have no operating system, and the array is off (L-56).
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -59,12 +59,12 @@ disks:
 
 computers:
   - { name: NODE1, device: NODE1, edition: none }
-  # Its battery was empty: before it is set the domain takes neither the computer nor anybody at it (F-31).
+  # The clock battery in NODE2 ran down. Domain authentication fails until the time is corrected (F-31).
   - { name: NODE2, device: NODE2, edition: none, clock: { behind: 23m } }
 
-# Two of them cannot cluster (L-1, L-2); a cluster wants the same one on all nodes (L-45).
+# Standard and Web do not support clustering (L-1, L-2). All nodes must run the same edition (L-45).
 windowsCds: [standard, web, enterprise, datacenter]
-# For whoever wants it: the room has a service pack as well, and nothing here asks for it.
+# The service pack is optional in this level.
 servicePacks: [1]
 
 directory:
@@ -108,7 +108,7 @@ objectives:
     need: { kind: redundancyRestored }
     after: [survive]
 
-# Windows on the owning node stops answering; somebody has to hold its button (F-8).
+# The active node stops responding and must be forced off with the power button (F-8).
 faults:
   - id: server-hangs
     kind: hang

@@ -1,4 +1,5 @@
-# The order of L-56: Windows, networks and domain with the storage off; the disks on NODE1 alone; the cluster; then NODE2.
+# Follow the order in L-56. Set up Windows, networks, and domain membership with the array off. Then prepare
+# the disks from NODE1, create the cluster, and add NODE2.
 steps:
   - { name: power, do: { type: pressPowerButton, device: NODE1 } }
   - { name: power, do: { type: pressPowerButton, device: NODE2 } }
@@ -72,7 +73,7 @@ steps:
   - { name: join, do: { type: restartComputer, node: NODE1 } }
   - { name: alone, do: { type: shutDownComputer, node: NODE2 } }
 
-  # The storage, and the disks from one server.
+  # Turn on the array and prepare the disks from NODE1 only.
   - { name: storage, wait: 2m, do: { type: pressPowerButton, device: ARRAY1 } }
   - { patience: 10m, do: { type: initialiseDisk, node: NODE1, disk: 1 } }
   - { do: { type: initialiseDisk, node: NODE1, disk: 2 } }
@@ -103,7 +104,7 @@ steps:
   - { patience: 30m, do: { type: setNetworkProperties, network: Private, role: internal } }
   - { do: { type: setNetworkPriority, networks: [Private, Public] } }
 
-  # What Setup of Exchange asks for (E-33, E-34), Exchange on both nodes.
+  # Install the Exchange prerequisites (E-33, E-34), and then install Exchange on both nodes.
   - patience: 30m
     do:
       type: createResource
@@ -131,7 +132,7 @@ steps:
       components: [messaging, systemManagement]
       path: C:\Program Files\Exchsrvr
 
-  # The EVS.
+  # Create the EVS.
   - untilObjective: exchange
     do: { type: createGroup, group: EVS1, description: First Exchange virtual server, preferredOwners: [] }
   - do:
@@ -172,6 +173,6 @@ steps:
         dataDirectory: S:\Exchsrvr
   - { name: online, patience: 10m, do: { type: onlineGroup, group: EVS1 } }
 
-  # After the hang: the EVS is on the other node; the button, held, and pressed again.
+  # After the failover, power-cycle the unresponsive node.
   - { name: restore, untilObjective: survive, do: { type: holdPowerButton, device: "{hit}" } }
   - { name: restore, wait: 10s, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }

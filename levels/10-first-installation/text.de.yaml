@@ -1,86 +1,145 @@
-title: Erste Installation
-summary: Zwei leere Server, vier CDs, ein Speichersystem, das noch aus ist. Installieren Sie Windows, halten Sie die Reihenfolge ein, und lassen Sie nie zwei an einen Datenträger.
+title: Cluster von Grund auf installieren
+summary: >-
+  Installieren Sie auf zwei neuen Servern die passende Windows-Edition und erstellen Sie einen Cluster, ohne
+  die gemeinsamen Datenträger zu beschädigen.
 briefing:
   - >-
-    Montag, halb neun. Die Server kamen am Freitag und wurden am Wochenende ins Rack gebaut; NODE2 stand davor
-    zwei Jahre im Lager. Die Kabel stimmen, auf den Maschinen ist nichts. Auf dem Tisch liegen vier CDs von Windows Server 2003, und niemand hat darauf geschrieben, welche gemeint ist.
+    Situation: Es ist Montag, 8:30 Uhr. Am Wochenende wurden zwei Server ohne Betriebssystem eingebaut und
+    verkabelt. NODE2 war zuvor zwei Jahre eingelagert. Ihnen stehen CDs mit vier Editionen von Windows Server
+    2003 zur Verfügung. Das Speichersystem ist ausgeschaltet.
   - >-
-    Das Speichersystem ist aus, und das ist ein guter Zustand. Zwei Server, die beide laufen und beide am selben Datenträger arbeiten,
-    ohne dass ein Cluster zwischen ihnen steht, überschreiben einander. Die Bücher haben dafür eine Reihenfolge: zuerst die Netzwerke,
-    dann die Datenträger von einem Server allein, dann der Cluster, dann der zweite Server.
+    Aufgabe: Installieren Sie eine geeignete Windows-Edition, erstellen Sie den Cluster und stellen Sie noch
+    heute Postfächer für 150 Benutzer bereit.
   - >-
-    Hundertfünfzig Menschen sollen heute noch ihre Mail von hier lesen.
+    Vorgaben: Ohne Cluster können zwei Server auf einem gemeinsamen Datenträger gegenseitig ihre Daten
+    überschreiben. Konfigurieren Sie zuerst die Netzwerke. Richten Sie dann die Datenträger ein, während nur
+    ein Server läuft. Erstellen Sie den Cluster, bevor Sie den zweiten Server wieder einschalten.
 plan:
-  - { label: Windows, value: "NODE1 und NODE2, Arbeitsgruppe WORKGROUP; die Edition wählen Sie" }
+  - { label: Windows, value: "Computernamen NODE1 und NODE2, Arbeitsgruppe WORKGROUP, Edition nach Wahl" }
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
-  - { label: Masken und Gateway, value: "Public 255.255.0.0, Gateway 10.1.0.1; Private 255.255.255.0, kein Gateway, kein DNS-Server" }
+  - label: Subnetzmasken und Gateway
+    value: Public 255.255.0.0, Gateway 10.1.0.1; Private 255.255.255.0, kein Gateway, kein DNS-Server
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Dienstkonto svc-cluster" }
-  - { label: Datenträger, value: "Datenträger 1 ist das Quorum, Buchstabe Q; Datenträger 2 ist für Exchange, Buchstabe S" }
+  - label: Datenträger
+    value: "Datenträger 1: Quorum, Laufwerk Q; Datenträger 2: Exchange-Daten, Laufwerk S"
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Daten in S:\\Exchsrvr" }
 objectives:
   cluster:
-    title: Ein Cluster aus zwei Knoten läuft
+    title: Cluster mit zwei Knoten erstellen
     steps:
-      windows: Windows auf beiden Servern
-      addresses: Zwei Adressen auf jedem Knoten
-      domain: Beide Knoten in der Domäne
-      disks: Gemeinsame Datenträger formatiert
-      account: Ein Konto für den Clusterdienst
-      first-node: Der Cluster mit seinem ersten Knoten
-      second-node: Der zweite Knoten im Cluster
+      windows: Windows auf beiden Servern installieren
+      addresses: IP-Adressen beider Knoten festlegen
+      domain: Knoten in die Domäne aufnehmen
+      disks: Gemeinsame Datenträger formatieren
+      account: Clusterdienstkonto erstellen
+      first-node: Cluster auf dem ersten Knoten erstellen
+      second-node: Zweiten Knoten hinzufügen
     hints:
-      - Nicht jede Edition von Windows hat einen Clusterdienst, und beide Knoten brauchen dieselbe.
-      - Lassen Sie das Speichersystem aus, bis Windows, Adressen und Domäne auf beiden Servern fertig sind. Schalten Sie dann NODE2 aus und das Speichersystem ein.
-      - - Beide Server einschalten und auf jedem die Enterprise Edition installieren.
-        - "Unter Netzwerkverbindungen die Adressen einstellen, corp.example beitreten (Systemsteuerung, System, Computername, Ändern; NODE2 wird erst aufgenommen, wenn seine Uhr stimmt: net time \\\\DC1 /set), NODE1 neu starten, NODE2 herunterfahren."
-        - ARRAY1 einschalten.
-        - Auf NODE1 beide Datenträger initialisieren und als Q und S formatieren, svc-cluster und den Cluster erstellen.
-        - Dann NODE2 einschalten und hinzufügen.
+      - >-
+        Nicht jede Windows-Edition enthält den Clusterdienst. Auf beiden Knoten muss dieselbe Edition
+        installiert sein.
+      - >-
+        Lassen Sie das Speichersystem ausgeschaltet, während Sie Windows installieren, die IP-Adressen
+        konfigurieren und beide Server in die Domäne aufnehmen. Fahren Sie dann NODE2 herunter und schalten
+        Sie das Speichersystem ein.
+      - - Schalten Sie beide Server ein und installieren Sie jeweils die Enterprise Edition.
+        - Konfigurieren Sie auf beiden Servern unter „Netzwerkverbindungen“ die IP-Adressen.
+        - >-
+          Synchronisieren Sie auf NODE2 die Uhrzeit mit dem Befehl net time \\DC1 /set. Andernfalls schlägt
+          der Domänenbeitritt fehl.
+        - >-
+          Nehmen Sie beide Server über „Systemsteuerung“ > „System“ > „Computername“ > „Ändern“ in die Domäne
+          corp.example auf.
+        - Starten Sie NODE1 neu und fahren Sie NODE2 herunter. Schalten Sie dann ARRAY1 ein.
+        - >-
+          Initialisieren Sie auf NODE1 beide gemeinsamen Datenträger und formatieren Sie sie als Laufwerke Q
+          und S.
+        - Erstellen Sie das Konto svc-cluster und anschließend den Cluster.
+        - Schalten Sie NODE2 ein und fügen Sie ihn dem Cluster hinzu.
   exchange:
-    title: Exchange ist auf beiden Knoten installiert
+    title: Exchange auf beiden Knoten installieren
     steps:
-      msdtc: MSDTC online in der Cluster Group
-      setup: Exchange-Setup auf beiden Knoten ausgeführt
+      msdtc: MSDTC in der Cluster Group online schalten
+      setup: Exchange-Setup auf beiden Knoten ausführen
     hints:
-      - Ein frisches Windows hat keine der Komponenten, die Exchange verlangt.
-      - Fügen Sie auf beiden Knoten die Windows-Komponenten hinzu, und erstellen Sie einen Distributed Transaction Coordinator in der Gruppe Cluster Group.
-      - - Software, Windows-Komponenten auf beiden Knoten - alle fünf der Liste.
-        - "Wählen Sie „Neu“, „Ressource“: MSDTC in Cluster Group, abhängig von Cluster Name und Disk Q, online."
-        - Exchange-Setup auf NODE1 und danach auf NODE2.
+      - Nach einer Neuinstallation von Windows fehlen die Komponenten, die Exchange voraussetzt.
+      - >-
+        Fügen Sie auf beiden Knoten die erforderlichen Windows-Komponenten hinzu. Erstellen Sie dann in der
+        Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator.
+      - - >-
+          Öffnen Sie auf beiden Knoten „Software“ und installieren Sie alle fünf aufgeführten
+          Windows-Komponenten.
+        - >-
+          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf Cluster Group und wählen Sie
+          „Neu“ > „Ressource“.
+        - >-
+          Erstellen Sie die Ressource MSDTC vom Typ Distributed Transaction Coordinator. Behalten Sie beide
+          Knoten als mögliche Besitzer bei und fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
+        - Schalten Sie die Ressource MSDTC online.
+        - Installieren Sie Exchange zuerst auf NODE1 und anschließend auf NODE2.
   mail:
-    title: Der virtuelle Server ist online, und die Benutzer haben Mail
+    title: EVS1 erstellen und online schalten
     steps:
-      name: EVS1 mit Adresse und Name online
-      attendant: Die Systemaufsicht von EVS1 online
-      store: Der Informationsspeicher online
+      name: IP-Adresse und Netzwerknamen online schalten
+      attendant: Systemaufsicht online schalten
+      store: Informationsspeicher online schalten
     hints:
-      - Der virtuelle Server ist eine Gruppe, und seine Teile haben eine Reihenfolge.
-      - Gruppe EVS1, IP-Adresse, Netzwerkname, der Datenträger; online schalten; dann die Systemaufsicht.
-      - - Wählen Sie in der Clusterverwaltung „Neu“, „Gruppe“, und nennen Sie sie EVS1.
-        - "Wählen Sie „Neu“, „Ressource“: IP-Adresse (10.1.0.31, 255.255.0.0, Public)."
-        - "Wählen Sie „Neu“, „Ressource“: Netzwerkname (EVS1, hängt von der Adresse ab)."
-        - Gruppe von Disk S nach EVS1 wechseln.
-        - EVS1 online schalten.
-        - "Wählen Sie „Neu“, „Ressource“: Systemaufsicht (hängt von Name und Datenträger ab, S:\\Exchsrvr)."
-        - EVS1 online schalten.
+      - >-
+        Ein virtueller Exchange-Server ist eine Clustergruppe. Die Abhängigkeiten bestimmen, in welcher
+        Reihenfolge Sie die Ressourcen erstellen müssen.
+      - >-
+        Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
+        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
+        und vom Datenträger abhängt.
+      - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
+        - >-
+          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
+          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
+          Public.
+        - >-
+          Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
+          Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
+        - Klicken Sie mit der rechten Maustaste auf Disk S und wählen Sie „Gruppe wechseln“ > EVS1.
+        - Schalten Sie die Gruppe EVS1 online.
+        - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
+        - >-
+          Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
+          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+        - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
-    title: Ein Server antwortet nicht mehr, und die Benutzer haben wieder Mail
+    title: Stillstand eines Knotens überstehen
     hints:
-      - Die Lampen des Servers leuchten, aber es ist niemand zu Hause.
-      - Beobachten Sie die Gruppen vom Bildschirm des anderen Knotens aus.
-      - - Nichts ist zu tun, wenn EVS1 auf beiden Knoten laufen darf.
-        - Ist er fehlgeschlagen, suchen Sie die Ressource mit dem Fehlerzeichen.
+      - Die LEDs eines Servers leuchten auch dann, wenn Windows nicht mehr reagiert.
+      - >-
+        Öffnen Sie die Clusterverwaltung auf dem verbleibenden Knoten und beobachten Sie das Failover von
+        EVS1.
+      - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
+        - >-
+          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource und beheben Sie die Ursache.
+          Schalten Sie die Gruppe dann online.
   redundancy:
-    title: Beide Knoten sind wieder Mitglieder
+    title: Redundanz wiederherstellen
     hints:
-      - Ein Server, der hängt, reagiert nicht auf einen kurzen Druck.
-      - Halten Sie seinen Netzschalter vier Sekunden gedrückt und drücken Sie ihn dann einmal.
-      - - Halten Sie im Raum den Netzschalter von {hit:server-hangs|dem hängenden Server} gedrückt, warten Sie, bis er aus ist, und drücken Sie ihn noch einmal.
-        - Sein Clusterdienst tritt von selbst bei.
+      - Wenn ein Server nicht mehr reagiert, bleibt ein kurzer Druck auf den Netzschalter wirkungslos.
+      - >-
+        Um das Ausschalten eines Servers zu erzwingen, halten Sie den Netzschalter vier Sekunden lang
+        gedrückt.
+      - - >-
+          Halten Sie im Serverraum den Netzschalter gedrückt, bis sich {hit:server-hangs|der betroffene
+          Knoten} ausschaltet. Drücken Sie den Schalter dann erneut.
+        - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
 lessons:
-  - Die Edition wird einmal gewählt, auf dem ersten Bildschirm, und wer sich irrt, beginnt wieder mit diesem Bildschirm.
-  - Zwei Server sehen denselben Datenträger, sobald das Kabel steckt. Bis ein Cluster ihn bewacht, darf nur einer sich mit ihm befassen.
-  - Speicher aus, zuerst die Netzwerke; die Datenträger von einem Server; der Cluster; dann die anderen, einer nach dem anderen.
-  - Kerberos vergleicht Uhren. Fünf Minuten sind verziehen; mit mehr ist ein Computer ein Fremder in seiner eigenen Domäne.
+  - >-
+    Die Windows-Edition legen Sie zu Beginn der Installation fest. Bei einer falschen Wahl müssen Sie Windows
+    neu installieren.
+  - >-
+    Beide Server können auf einen gemeinsamen Datenträger zugreifen, sobald sie mit ihm verbunden sind. Bis
+    der Clusterdienst den Datenträger verwaltet, darf ihn nur ein Server verwenden.
+  - >-
+    Konfigurieren Sie die Netzwerke bei ausgeschaltetem Speichersystem. Richten Sie dann die Datenträger von
+    einem Server aus ein, erstellen Sie den Cluster und fügen Sie die übrigen Knoten einzeln hinzu.
+  - >-
+    Die Kerberos-Authentifizierung schlägt fehl, wenn die Uhrzeit eines Computers um mehr als fünf Minuten von
+    der des Domänencontrollers abweicht.

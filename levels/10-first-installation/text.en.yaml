@@ -1,86 +1,126 @@
-title: First installation
-summary: Two bare servers, four CDs, an array that is still off. Install Windows, put things in order, and let nobody touch a disk twice.
+title: Build a cluster from bare metal
+summary: >-
+  Install the correct Windows edition on two new servers, and build a cluster without corrupting the shared
+  disks.
 briefing:
   - >-
-    Monday, half past eight. The servers were delivered on Friday and put into the rack over the weekend; NODE2 had been in store for two years. The cables are right; there
-    is nothing on the machines. On the table lie four CDs of Windows Server 2003, and nobody has written on them which one is meant.
+    Situation: It is 8:30 AM on Monday. Two servers were racked and cabled over the weekend, but neither has
+    an operating system. NODE2 spent the last two years in a warehouse. You have CDs for four editions of
+    Windows Server 2003. The storage array is off.
+  - "Task: Install a suitable edition of Windows, build the cluster, and provide email for 150 users today."
   - >-
-    The storage array is off, and that is a good state for it. Two servers that both run and both work on the same disk, with no
-    cluster between them, write over each other. The books have an order for this: networks first, then the disks from one server
-    alone, then the cluster, then the second server.
-  - >-
-    A hundred and fifty people are to read their mail here today.
+    Constraints: Until the cluster exists, two servers that access the same disk can overwrite each other's
+    data. Configure the networks first, and then prepare the disks with only one server running. Create the
+    cluster before you turn the second server back on.
 plan:
-  - { label: Windows, value: "NODE1 and NODE2, workgroup WORKGROUP; the edition is for you to choose" }
+  - { label: Windows, value: "Computer names NODE1 and NODE2, workgroup WORKGROUP, edition of your choice" }
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
-  - { label: Masks and gateway, value: "Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server" }
+  - label: Subnet masks and gateway
+    value: Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, service account svc-cluster" }
-  - { label: Disks, value: "disk 1 is the quorum, letter Q; disk 2 is for Exchange, letter S" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
+  - { label: Disks, value: "Disk 1: quorum, drive Q; disk 2: Exchange data, drive S" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
 objectives:
   cluster:
-    title: A cluster of two nodes is running
+    title: Build a two-node cluster
     steps:
-      windows: Windows on both servers
-      addresses: Two addresses on each node
-      domain: Both nodes in the domain
-      disks: Shared disks formatted
-      account: An account for the Cluster service
-      first-node: The cluster with its first node
-      second-node: The second node in the cluster
+      windows: Install Windows on both servers
+      addresses: Set both IP addresses on each node
+      domain: Join the nodes to the domain
+      disks: Format the shared disks
+      account: Create the Cluster service account
+      first-node: Create the cluster on the first node
+      second-node: Add the second node
     hints:
-      - Not every edition of Windows has a Cluster service, and both nodes need the same one.
-      - Leave the array off until Windows, addresses and domain are done on both servers. Then turn NODE2 off and the array on.
-      - - Switch both servers on and install Enterprise Edition on each.
-        - "Set the addresses in Network Connections, join corp.example (“Control Panel”, “System”, “Computer Name”, “Change”; NODE2 is only taken once its clock is right: net time \\\\DC1 /set), restart NODE1, shut NODE2 down."
-        - Switch ARRAY1 on.
-        - On NODE1 initialize both disks and format them as Q and S, create svc-cluster and the cluster.
-        - Then switch NODE2 on and add it.
+      - Only some editions of Windows include the Cluster service. Both nodes must run the same edition.
+      - >-
+        Leave the array off while you install Windows, configure the IP addresses, and join both servers to
+        the domain. Then shut down NODE2 and turn on the array.
+      - - Turn on both servers and install Enterprise Edition on each one.
+        - On each server, configure the IP addresses in Network Connections.
+        - >-
+          On NODE2, run net time \\DC1 /set to synchronize the clock. The server cannot join the domain until
+          its clock is correct.
+        - >-
+          On each server, select “Control Panel” > “System” > “Computer Name” > “Change” and join the
+          corp.example domain.
+        - Restart NODE1 and shut down NODE2. Then turn on ARRAY1.
+        - On NODE1, initialize both shared disks and format them as drives Q and S.
+        - Create the svc-cluster account, and then create the cluster.
+        - Turn on NODE2 and add it to the cluster.
   exchange:
-    title: Exchange is installed on both nodes
+    title: Install Exchange on both nodes
     steps:
-      msdtc: MSDTC online in the Cluster Group
-      setup: Exchange Setup run on both nodes
+      msdtc: Bring MSDTC online in the Cluster Group
+      setup: Run Exchange Setup on both nodes
     hints:
-      - A fresh Windows has none of the components that Exchange asks for.
-      - Add the Windows components on both nodes, and create a Distributed Transaction Coordinator in the Cluster Group.
-      - - Add or Remove Programs, Windows Components on both nodes - all five of the list.
-        - "Choose “New”, “Resource”: MSDTC in Cluster Group, depends on Cluster Name and Disk Q, online."
-        - Exchange Setup on NODE1, and after it on NODE2.
+      - A new Windows installation does not include the components that Exchange requires.
+      - >-
+        Add the required Windows components on both nodes. Then create a Distributed Transaction Coordinator
+        resource in the Cluster Group.
+      - - On each node, open “Add or Remove Programs” and install all five Windows components in the list.
+        - In Cluster Administrator, right-click Cluster Group and select “New” > “Resource”.
+        - >-
+          Create a Distributed Transaction Coordinator resource named MSDTC. Keep both nodes as possible
+          owners, and add Cluster Name and Disk Q as dependencies.
+        - Bring the MSDTC resource online.
+        - Install Exchange on NODE1. When Setup finishes, install Exchange on NODE2.
   mail:
-    title: The virtual server is online and the users have mail
+    title: Create EVS1 and bring it online
     steps:
-      name: EVS1 with address and name online
-      attendant: The System Attendant of EVS1 online
-      store: The Information Store online
+      name: Bring the IP address and network name online
+      attendant: Bring the System Attendant online
+      store: Bring the Information Store online
     hints:
-      - The virtual server is a group, and its parts have an order.
-      - Group EVS1, IP Address, Network Name, the disk; bring it online; then the System Attendant.
-      - - In Cluster Administrator choose “New”, “Group”, and name it EVS1.
-        - "Choose “New”, “Resource”: IP Address (10.1.0.31, 255.255.0.0, Public)."
-        - "Choose “New”, “Resource”: Network Name (EVS1, depends on the address)."
-        - “Change Group” of Disk S to EVS1.
-        - Bring EVS1 online.
-        - "Choose “New”, “Resource”: System Attendant (depends on name and disk, S:\\Exchsrvr)."
-        - Bring EVS1 online.
+      - An Exchange Virtual Server is a cluster group. Create its resources in dependency order.
+      - >-
+        Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
+        group and bring the group online. Then create the System Attendant resource, which depends on the
+        network name and the disk.
+      - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
+        - >-
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
+        - >-
+          Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
+          enter EVS1 as the network name.
+        - Right-click Disk S and select “Change Group” > EVS1.
+        - Bring the EVS1 group online.
+        - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
+        - >-
+          Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
+          Group, and use S:\Exchsrvr as the data directory.
+        - Bring the group online again to start the Exchange resources.
   survive:
-    title: A server has stopped answering and the users have mail again
+    title: Fail over when a node stops responding
     hints:
-      - The lamps of the server are lit, but nobody is at home.
-      - Watch the groups from the screen of the other node.
-      - - Nothing has to be done if EVS1 may run on both nodes.
-        - If it failed, find the resource with the error mark.
+      - A server's LEDs remain lit even when Windows has stopped responding.
+      - Open Cluster Administrator on the surviving node and watch EVS1 fail over.
+      - - If both nodes can host EVS1, the group fails over automatically.
+        - >-
+          If EVS1 does not come online, find the failed resource and fix the cause. Then bring the group
+          online.
   redundancy:
-    title: Both nodes are members again
+    title: Restore redundancy
     hints:
-      - A server that hangs does not react to a short press.
-      - Hold its power button for four seconds, then press it once.
-      - - In the room hold the power button of {hit:server-hangs|the server that hangs}, wait until it is off, and press it again.
-        - Its Cluster service joins by itself.
+      - Briefly pressing the power button has no effect on an unresponsive server.
+      - To force a server to turn off, hold its power button for four seconds.
+      - - >-
+          In the rack room, hold the power button on {hit:server-hangs|the unresponsive node} until the server
+          turns off. Then press the button again.
+        - Wait for Windows to start. The node rejoins the cluster automatically.
 lessons:
-  - The edition is chosen once, on the first screen, and whoever gets it wrong begins again from that screen.
-  - Two servers see the same disk from the moment the cable is in. Until a cluster guards it, only one of them may be busy with it.
-  - Storage off, networks first; the disks from one server; the cluster; then the others, one at a time.
-  - Kerberos compares clocks. Five minutes are forgiven; with more, a computer is a stranger to its own domain.
+  - >-
+    You select the Windows edition at the start of Setup. If you choose the wrong edition, you must reinstall
+    Windows.
+  - >-
+    Both servers can access a shared disk as soon as they are connected to it. Until the Cluster service
+    manages the disk, use it from only one server.
+  - >-
+    Configure the networks while the storage array is off. Then prepare the disks from one server, create the
+    cluster, and add the remaining nodes one at a time.
+  - >-
+    Kerberos authentication fails if a computer's clock differs from the domain controller's clock by more
+    than five minutes.

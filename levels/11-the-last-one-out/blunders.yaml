@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The plain Delete takes the resources and leaves the server in the directory (E-70).
+  # Deleting the System Attendant leaves the server object in Active Directory (E-70).
   - id: deletes-what-it-should-remove
     leaveOut: [remove, clear]
     insert:
@@ -9,12 +9,12 @@ blunders:
           - { patience: 5m, do: { type: deleteResource, resource: EVS3 System Attendant } }
     expect: { outcome: lost, unmet: [server] }
 
-  # Empty is not enough: the others still need it (E-68).
+  # EVS3 cannot be removed while it holds server roles (E-68).
   - id: forgets-what-the-others-need
     leaveOut: [roles]
     expect: { outcome: lost, unmet: [server], refused: exchange.isRoutingMaster }
 
-  # Setup takes nothing away under a virtual server (E-71).
+  # Setup cannot uninstall Exchange from a node that hosts an EVS (E-71).
   - id: begins-with-the-program
     insert:
       - after: start
@@ -22,7 +22,7 @@ blunders:
           - { do: { type: removeExchange, node: NODE3 } }
     expect: { outcome: won, medal: gold, refused: exchange.evsOnNode }
 
-  # The server with the MTA is the last one, and it has people (E-67).
+  # EVS1 hosts the MTA and must be removed last (E-67). The attempt interrupts its users.
   - id: begins-with-the-mta
     insert:
       - after: start
@@ -32,7 +32,7 @@ blunders:
           - { do: { type: onlineGroup, group: EVS1 } }
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 600 }, refused: exchange.mtaLast }
 
-  # The wrong group goes offline, and is brought back at once.
+  # The wrong System Attendant is briefly taken offline.
   - id: takes-the-wrong-one
     insert:
       - after: start
@@ -41,7 +41,7 @@ blunders:
           - { wait: 5s, patience: 1m, do: { type: onlineGroup, group: EVS2 } }
     expect: { outcome: won, medal: silver }
 
-  # Without Exchange the node stays in the cluster, where EVS1 may be sent to it.
+  # NODE3 is not evicted, so it remains a failover target without Exchange.
   - id: leaves-the-node-in
     leaveOut: [evict]
     expect: { outcome: lost, unmet: [node, survive] }

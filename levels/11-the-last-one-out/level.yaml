@@ -40,7 +40,7 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# Two feeds, two fabrics, two networks: the wiring is as it should be.
+# The cabling is correct: two power feeds, two Fibre Channel fabrics, and two networks.
 cables:
   - { kind: power, from: PDU-A/out1, to: NODE1/psu1 }
   - { kind: power, from: PDU-A/out2, to: NODE2/psu1 }
@@ -99,7 +99,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Everybody of EVS3 has moved to the other two already: what is left is the empty server, what it still does for the others, and the node under it (E-67 to E-71).
+# EVS3 has no mailboxes but still holds two server roles (E-67 to E-71).
 past:
   presets: [four-windows-prepared, four-node-cluster, three-evs]
   steps:
@@ -123,7 +123,7 @@ objectives:
     need: { kind: faultSurvived, fault: dead-node }
     after: [node]
 
-# NODE1 dies when NODE3 has no Exchange any more: whoever leaves it in the cluster offers it as a place for EVS1 (E-66).
+# NODE1 fails after Exchange is removed from NODE3. Unless NODE3 is evicted, EVS1 can fail over to it (E-66).
 faults:
   - id: dead-node
     kind: power

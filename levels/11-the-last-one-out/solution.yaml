@@ -1,4 +1,5 @@
-# What EVS3 does for the others goes to EVS1 (E-68). The System Attendant goes offline and takes everything of Exchange along; the menu removes the server, Setup the program, then the node leaves (E-69, E-71).
+# Transfer the server roles to EVS1 (E-68). Take EVS3 offline and remove it, uninstall Exchange, and evict
+# NODE3 (E-69, E-71).
 steps:
   - { name: roles, do: { type: setServerRole, node: NODE3, role: routingGroupMaster, server: EVS1 } }
   - { name: roles, do: { type: setServerRole, node: NODE3, role: recipientUpdate, server: EVS1 } }

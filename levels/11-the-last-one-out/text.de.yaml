@@ -1,60 +1,93 @@
-title: Der Letzte macht das Licht aus
-summary: Ein virtueller Server ist leer, und sein Knoten wird anderswo gebraucht. Nehmen Sie beide aus dem Cluster, in der richtigen Reihenfolge und bevor etwas ausfällt.
+title: Exchange-Knoten stilllegen
+summary: >-
+  Entfernen Sie vor dem nächsten Failover einen leeren virtuellen Exchange-Server und den zugehörigen Knoten
+  ordnungsgemäß aus dem Cluster.
 briefing:
   - >-
-    Samstag, zehn Uhr. Alle, die ein Postfach auf EVS3 hatten, haben jetzt eines auf EVS1 oder EVS2; EVS3 ist leer, auch wenn er
-    vielleicht noch etwas für die anderen tut. NODE3, der ihn trägt, ist einer anderen Abteilung versprochen und wird am
-    Nachmittag abgeholt.
+    Situation: Es ist Samstag, 10:00 Uhr. Alle Postfächer wurden von EVS3 auf EVS1 und EVS2 verschoben.
+    Möglicherweise hat EVS3 aber noch Rollen, auf die andere Server angewiesen sind. Der zugehörige Knoten
+    NODE3 wird heute Nachmittag an eine andere Abteilung übergeben.
   - >-
-    Ein Server, der nur abgeschaltet ist, steht weiter im Verzeichnis, und die anderen senden ihm weiter. Und ein Knoten, der
-    sein Exchange verloren hat, aber nicht seinen Platz im Cluster, wird der nächsten Gruppe noch immer als Zuhause angeboten.
+    Aufgabe: Entfernen Sie EVS3, deinstallieren Sie Exchange auf NODE3 und entfernen Sie dann den Knoten aus
+    dem Cluster. Es genügt nicht, EVS3 offline zu schalten: Solange er in Active Directory eingetragen ist,
+    senden andere Server weiter Nachrichten an ihn.
   - >-
-    Entfernen Sie den virtuellen Server, dann Exchange vom Knoten, dann den Knoten. Fünfhundertfünfzig Menschen auf EVS1 und
-    EVS2 arbeiten unterdessen weiter, auf Hardware, die nicht jünger wird.
+    Vorgaben: Die 550 Benutzer auf EVS1 und EVS2 müssen weiterarbeiten können. Die Hardware ist alt und könnte
+    ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne Exchange als Failoverziel gewählt werden.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
-  - { label: EVS1, value: "300 Menschen, auf NODE1, besitzt den MTA des Clusters; bleibt" }
-  - { label: EVS2, value: "250 Menschen, auf NODE2; bleibt" }
-  - { label: EVS3, value: "niemand mehr, auf NODE3, Datenträger U; geht, und seine Aufgaben gehen an EVS1" }
-  - { label: NODE4, value: "steht bereit; bleibt" }
+  - { label: EVS1 (beibehalten), value: "300 Benutzer, auf NODE1, enthält den MTA des Clusters" }
+  - { label: EVS2 (beibehalten), value: "250 Benutzer, auf NODE2" }
+  - { label: EVS3 (entfernen), value: "Keine Benutzer, auf NODE3, Datenträger U; Rollen auf EVS1 übertragen" }
+  - { label: NODE4 (beibehalten), value: "Passiver Knoten" }
 objectives:
   server:
-    title: EVS3 ist aus dem Cluster und aus dem Verzeichnis verschwunden
+    title: EVS3 aus Cluster und Active Directory entfernen
     hints:
-      - Welche Ressource hat EVS3 ins Verzeichnis geschrieben? Sie hat ein eigenes Menü, und dieses Menü verlangt vorher etwas.
       - >-
-        Schalten Sie die Gruppe EVS3 offline und sehen Sie sich dann das Menü ihrer Systemaufsicht an. Löschen ist nicht gemeint. Ist
-        der gesuchte Befehl grau, sagt er, was ein anderer Server zuerst übernehmen muss.
+        Suchen Sie die Ressource, die EVS3 in Active Directory registriert hat. Ihr Kontextmenü enthält einen
+        Befehl zum Entfernen, für den bestimmte Voraussetzungen erfüllt sein müssen.
+      - >-
+        Schalten Sie die Gruppe EVS3 offline und öffnen Sie das Kontextmenü der Systemaufsicht. Wählen Sie
+        nicht „Löschen“. Ist der Befehl zum Entfernen deaktiviert, wird angezeigt, welche Rolle Sie zuerst
+        übertragen müssen.
       - - Öffnen Sie den Exchange-System-Manager.
-        - Klicken Sie unter Routinggruppen, First Routing Group, Mitglieder mit der rechten Maustaste auf EVS1 und wählen Sie „Als Master festlegen“.
-        - Öffnen Sie unter Empfänger die Eigenschaften von Empfängeraktualisierungsdienst und wählen Sie EVS1.
+        - >-
+          Klicken Sie unter „Routinggruppen“ > First Routing Group > „Mitglieder“ mit der rechten Maustaste
+          auf EVS1 und wählen Sie „Als Master festlegen“.
+        - >-
+          Öffnen Sie unter „Empfänger“ die Eigenschaften des Empfängeraktualisierungsdiensts und wählen Sie
+          EVS1 aus.
         - Schalten Sie in der Clusterverwaltung die Gruppe EVS3 offline.
-        - Klicken Sie dann mit der rechten Maustaste auf EVS3 System Attendant und wählen Sie „Virtuellen Exchange-Server entfernen“.
-        - Was von der Gruppe bleibt, Name, Adresse und Datenträger, kann danach gelöscht werden.
-        - Wurde die Systemaufsicht bereits gelöscht, erstellen Sie sie mit demselben Namen und denselben Abhängigkeiten noch einmal und entfernen Sie den Server richtig.
+        - >-
+          Falls Sie die Systemaufsicht bereits gelöscht haben, erstellen Sie sie mit demselben Namen und
+          denselben Abhängigkeiten neu.
+        - >-
+          Klicken Sie mit der rechten Maustaste auf EVS3 System Attendant und wählen Sie „Virtuellen
+          Exchange-Server entfernen“.
+        - Anschließend können Sie die übrigen Ressourcen (Netzwerkname, IP-Adresse und Datenträger) löschen.
   program:
-    title: Auf NODE3 ist kein Exchange mehr
+    title: Exchange auf NODE3 deinstallieren
     hints:
-      - Was mit Setup installiert wurde, wird mit Setup entfernt.
-      - Setup arbeitet auf dem Knoten selbst, und nur, solange dort kein virtueller Server ist.
-      - - Öffnen Sie auf NODE3 Exchange-CD, Setup.
-        - Wählen Sie auf der Seite „Komponentenauswahl“ die Aktion „Entfernen“ und gehen Sie bis zum Ende.
+      - Verwenden Sie für die Deinstallation Exchange-Setup.
+      - >-
+        Führen Sie Setup lokal auf NODE3 aus. Die Deinstallation ist nur möglich, wenn sich auf dem Knoten
+        kein virtueller Server befindet.
+      - - Wählen Sie auf NODE3 „Start“ > „Exchange-CD“ > „Setup“.
+        - >-
+          Wählen Sie auf der Seite „Komponentenauswahl“ die Aktion „Entfernen“ und schließen Sie den
+          Assistenten ab.
   node:
-    title: NODE3 hat den Cluster verlassen
+    title: NODE3 aus dem Cluster entfernen
     hints:
-      - Solange NODE3 Mitglied ist, kann der Cluster eine Gruppe dorthin schicken, und nichts würde starten.
-      - Ein Knoten kann entfernt werden, wenn sein Clusterdienst nicht läuft.
-      - Klicken Sie in der Clusterverwaltung eines anderen Knotens mit der rechten Maustaste auf NODE3 und wählen Sie „Clusterdienst beenden“; ist er nicht mehr aktiv, wählen Sie „Knoten entfernen“.
+      - >-
+        Solange NODE3 zum Cluster gehört, kommt er als Failoverziel infrage. Ein virtueller Server könnte dort
+        jedoch nicht starten.
+      - Bevor Sie einen Knoten entfernen können, müssen Sie dessen Clusterdienst beenden.
+      - >-
+        Klicken Sie in der Clusterverwaltung eines anderen Knotens mit der rechten Maustaste auf NODE3 und
+        wählen Sie „Clusterdienst beenden“. Sobald NODE3 inaktiv ist, wählen Sie „Knoten entfernen“.
   survive:
-    title: Ein Knoten ist ausgefallen, und alle Benutzer haben Mail
+    title: Knotenausfall überstehen
     hints:
-      - Ist alles davor getan, bleibt hier nichts zu tun.
-      - NODE4 ist der eine Knoten, der frei ist und Exchange hat.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Liegt EVS1 fehlgeschlagen auf einem Knoten ohne Exchange, verschieben Sie ihn auf NODE4 und schalten Sie ihn online.
+      - Wenn Sie die vorherigen Ziele erreicht haben, sind keine weiteren Maßnahmen nötig.
+      - NODE4 ist der einzige passive Knoten, auf dem Exchange installiert ist.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - >-
+          Falls EVS1 auf einem Knoten ohne Exchange fehlgeschlagen ist, verschieben Sie die Gruppe auf NODE4
+          und schalten Sie sie online.
 lessons:
-  - Ein leerer Server arbeitet vielleicht noch für die anderen, als Master der Routinggruppe oder für den Empfängeraktualisierungsdienst. Das übernimmt vorher ein anderer.
-  - Ein virtueller Server wird über das Menü seiner Systemaufsicht entfernt, offline und leer. Das einfache Löschen lässt sein Objekt im Verzeichnis zurück.
-  - Der virtuelle Server, der den MTA besitzt, geht als letzter.
-  - Exchange verlässt einen Knoten durch Setup, und der letzte Knoten nimmt die Ressourcentypen von Exchange mit.
-  - Ein Knoten ohne Exchange, der noch Mitglied und möglicher Besitzer ist, ist eine Falle für das nächste Failover.
+  - >-
+    Auch ein Server ohne Postfächer kann Routinggruppenmaster sein oder den Empfängeraktualisierungsdienst
+    ausführen. Übertragen Sie diese Rollen, bevor Sie den Server entfernen.
+  - >-
+    Um einen leeren virtuellen Server zu entfernen, schalten Sie ihn offline und wählen Sie im Kontextmenü der
+    Systemaufsicht „Virtuellen Exchange-Server entfernen“. Wenn Sie die Ressource nur löschen, bleibt das
+    Serverobjekt in Active Directory zurück.
+  - Der virtuelle Server mit dem Message Transfer Agent (MTA) muss zuletzt entfernt werden.
+  - >-
+    Deinstallieren Sie Exchange mit Setup. Auf dem letzten Knoten entfernt Setup auch die
+    Exchange-Ressourcentypen aus dem Cluster.
+  - >-
+    Bleibt ein Knoten nach der Deinstallation von Exchange möglicher Besitzer, kann er als Failoverziel
+    gewählt werden. Der virtuelle Server startet dort jedoch nicht.

@@ -1,60 +1,80 @@
-title: The last one out
-summary: A virtual server is empty and its node is wanted elsewhere. Take both out of the cluster, in the right order, before something breaks.
+title: Decommission an Exchange node
+summary: >-
+  Remove an empty Exchange Virtual Server, uninstall Exchange from its node, and evict the node before the
+  next failover.
 briefing:
   - >-
-    Saturday, ten o'clock. Everybody who had a mailbox on EVS3 has one on EVS1 or EVS2 by now; EVS3 is empty, though it may
-    still do some work for the others. NODE3, which carries it, is promised to another department and will be fetched this
-    afternoon.
+    Situation: It is 10:00 AM on Saturday. All mailboxes have been moved from EVS3 to EVS1 and EVS2, but EVS3
+    might still hold roles that the other servers depend on. NODE3, which hosts EVS3, will be transferred to
+    another department this afternoon.
   - >-
-    A server that is only switched off is still in the directory, and the others go on sending to it. And a node that has lost
-    its Exchange but not its place in the cluster is still offered as a home to the next group that needs one.
+    Task: Remove EVS3, uninstall Exchange from NODE3, and then evict NODE3. Taking EVS3 offline is not enough,
+    because other servers keep sending messages to it as long as it is listed in Active Directory.
   - >-
-    Remove the virtual server, then Exchange from the node, then the node. Five hundred and fifty people on EVS1 and EVS2 go on
-    working meanwhile, on hardware that is not getting any younger.
+    Constraints: Do not interrupt the 550 users on EVS1 and EVS2. The hardware is aging and could fail. Until
+    you evict NODE3, the cluster can select it as a failover target even if Exchange is no longer installed
+    there.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
-  - { label: EVS1, value: "300 people, on NODE1, has the MTA of the cluster; stays" }
-  - { label: EVS2, value: "250 people, on NODE2; stays" }
-  - { label: EVS3, value: "nobody any more, on NODE3, disk U; goes, and its work goes to EVS1" }
-  - { label: NODE4, value: "stands by; stays" }
+  - { label: EVS1 (keep), value: "300 users, on NODE1, hosts the cluster's MTA" }
+  - { label: EVS2 (keep), value: "250 users, on NODE2" }
+  - { label: EVS3 (remove), value: "No users, on NODE3, disk U; transfer its roles to EVS1" }
+  - { label: NODE4 (keep), value: "Passive node" }
 objectives:
   server:
-    title: EVS3 is gone from the cluster and from the directory
+    title: Remove EVS3 from the cluster and Active Directory
     hints:
-      - Which resource wrote EVS3 into the directory? It has a menu of its own, and that menu wants something first.
       - >-
-        Take the group EVS3 offline, then look at the menu of its System Attendant. Delete is not what you want. If the item that
-        you want is grey, it says what another server has to take over first.
+        Find the resource that registered EVS3 in Active Directory. Its shortcut menu has a removal command,
+        which becomes available when the prerequisites are met.
+      - >-
+        Take the EVS3 group offline, and then right-click its System Attendant resource. Do not select
+        “Delete”. If the removal command is unavailable, a message explains which role you must transfer
+        first.
       - - Open Exchange System Manager.
-        - In Routing Groups, First Routing Group, Members, right-click EVS1 and choose “Set as Master”.
-        - In Recipients open the properties of Recipient Update Service and choose EVS1.
-        - In Cluster Administrator take the group EVS3 offline.
-        - Then right-click EVS3 System Attendant and choose “Remove Exchange Virtual Server”.
-        - What is left of the group, name, address and disk, can be deleted afterwards.
-        - If the System Attendant was deleted already, create it once more with the same name and dependencies, and remove it properly.
+        - >-
+          Under “Routing Groups” > First Routing Group > “Members”, right-click EVS1 and select “Set as
+          Master”.
+        - Under “Recipients”, open the Recipient Update Service properties and select EVS1.
+        - In Cluster Administrator, take the EVS3 group offline.
+        - >-
+          If you have already deleted the System Attendant resource, re-create it with the same name and
+          dependencies.
+        - Right-click EVS3 System Attendant and select “Remove Exchange Virtual Server”.
+        - You can now delete the remaining network name, IP address, and disk resources.
   program:
-    title: NODE3 has no Exchange any more
+    title: Uninstall Exchange from NODE3
     hints:
-      - What was installed with Setup is removed with Setup.
-      - Setup does its work on the node itself, and only while no virtual server is there.
-      - - On NODE3 open Exchange CD, Setup.
-        - On the page “Component Selection” choose the action “Remove”, and go on to the end.
+      - Use Exchange Setup to uninstall Exchange.
+      - Run Setup locally on NODE3. Setup cannot remove Exchange while the node hosts a virtual server.
+      - - On NODE3, select “Start” > “Exchange CD” > “Setup”.
+        - On the “Component Selection” page, select the “Remove” action, and then complete the wizard.
   node:
-    title: NODE3 has left the cluster
+    title: Evict NODE3 from the cluster
     hints:
-      - As long as NODE3 is a member, the cluster may send a group there, and nothing would start.
-      - A node can be evicted when its Cluster service does not run.
-      - In Cluster Administrator, opened on another node, right-click NODE3 and choose “Stop Cluster Service”; when it is Down choose “Evict Node”.
+      - While NODE3 is a cluster member, a virtual server could fail over to it and be unable to start.
+      - Before you can evict a node, you must stop its Cluster service.
+      - >-
+        In Cluster Administrator on another node, right-click NODE3 and select “Stop Cluster Service”. When
+        its state changes to Down, select “Evict Node”.
   survive:
-    title: A node has failed and all users have mail
+    title: Survive a node failure
     hints:
-      - When everything before is done, nothing has to be done here.
-      - NODE4 is the one node that is free and has Exchange.
-      - - Set the pace to the next event.
-        - If EVS1 lies failed on a node without Exchange, move it to NODE4 and bring it online.
+      - If you have met the previous objectives, no further action is required.
+      - NODE4 is the only passive node that has Exchange installed.
+      - - Select “Next event” to skip ahead to the failure.
+        - If EVS1 has failed on a node without Exchange, move the group to NODE4 and bring it online.
 lessons:
-  - An empty server may still work for the others, as master of the routing group or for the Recipient Update Service. Another one takes that over first.
-  - A virtual server is removed by the menu of its System Attendant, offline and empty. Plain Delete leaves its object in the directory.
-  - The virtual server that owns the MTA is the last one to go.
-  - Exchange leaves a node by Setup, and the last node takes the resource types of Exchange along.
-  - A node without Exchange that is still a member and a possible owner is a trap for the next failover.
+  - >-
+    A server without mailboxes can still be the routing group master or host the Recipient Update Service.
+    Transfer these roles before you remove the server.
+  - >-
+    To remove an empty virtual server, take it offline and select Remove Exchange Virtual Server on the System
+    Attendant's shortcut menu. Deleting the resource instead leaves the server object in Active Directory.
+  - The virtual server that hosts the message transfer agent (MTA) must be removed last.
+  - >-
+    Use Setup to uninstall Exchange from a node. On the last node, Setup also removes the Exchange resource
+    types from the cluster.
+  - >-
+    If a node remains a possible owner after you uninstall Exchange, a virtual server can fail over to that
+    node but cannot start there.

@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Logs and database on one disk: room, but none that lives through a broken disk (A-37).
+  # The logs and the database share a disk, so one disk failure would destroy both (A-37).
   - id: one-disk-for-all
     leaveOut: [group]
     insert:
@@ -15,7 +15,7 @@ blunders:
               systemPath: T:\Exchsrvr\Second Storage Group
     expect: { outcome: lost, unmet: [room, moved, survive] }
 
-  # Logs onto the disk of the other virtual server (E-2, E-4): nothing comes of it.
+  # A log path on another virtual server's disk is rejected (E-2, E-4).
   - id: borrows-a-disk
     insert:
       - after: start
@@ -29,7 +29,7 @@ blunders:
               systemPath: T:\Exchsrvr\Logs on S
     expect: { outcome: won, medal: gold, refused: path.notOnServersDisk }
 
-  # A storage group for every department: six of them meet on the node that is left, and it mounts four (L-6).
+  # Extra storage groups exceed the limit of four per node after the failover (L-6).
   - id: a-group-for-everybody
     insert:
       - after: mount
@@ -50,7 +50,7 @@ blunders:
               systemPath: U:\Exchsrvr\Research
     expect: { outcome: lost, unmet: [survive] }
 
-  # The store is dismounted before its mailboxes are moved, to be on the safe side; a minute later somebody rings.
+  # The source store is unnecessarily dismounted for a minute before the move.
   - id: dismounts-first
     insert:
       - after: mount
@@ -59,7 +59,7 @@ blunders:
           - { wait: 1m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 300 } }
 
-  # The database of EVS1 is tidied up in office hours: twelve minutes of copying, and nobody can read mail.
+  # Moving the EVS1 database during business hours causes a 12-minute outage.
   - id: moves-the-database
     insert:
       - after: mount
@@ -74,7 +74,7 @@ blunders:
           - { wait: 20m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Public Folder Store (EVS1) } }
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 3500 }, refused: store.alreadyMounted }
 
-  # The alarm of EVS2 stays red: nobody will look when it means something (E-72).
+  # The false MTA alarm on EVS2 is not resolved (E-72).
   - id: lives-with-the-alarm
     leaveOut: [watch]
     expect: { outcome: lost, unmet: [watched, survive] }

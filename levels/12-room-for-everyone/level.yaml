@@ -33,7 +33,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths: the wiring is as it should be.
+# The cabling is correct: two power feeds and two storage paths.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -72,7 +72,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Both nodes work: EVS1 is full, EVS2 was built last week and has a disk for logs that nobody uses yet (A-37).
+# The cluster is active/active. EVS1 is full, and EVS2 has an unused log disk (A-37).
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, second-evs-two-disks]
   lasts: 72h

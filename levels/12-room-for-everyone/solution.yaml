@@ -1,4 +1,5 @@
-# A storage group with its logs on a disk of their own (A-37), 120 mailboxes one after the other, an alarm that means something (E-72).
+# Create a storage group with a dedicated log disk (A-37), move 120 mailboxes, and stop monitoring the MTA on
+# EVS2 (E-72).
 steps:
   - name: group
     do:

@@ -1,55 +1,96 @@
-title: Platz für alle
-summary: Ein virtueller Server ist voll, der andere fast leer. Bauen Sie eine Speichergruppe auf eigenen Datenträgern und verschieben Sie 120 Postfächer im laufenden Betrieb.
+title: Speichergruppen und Postfachumzug
+summary: >-
+  Erstellen Sie eine Speichergruppe mit getrennten Datenträgern für Protokolle und Datenbank. Verschieben Sie
+  im laufenden Betrieb 120 Postfächer dorthin.
 briefing:
   - >-
-    Dienstag, acht Uhr. Der Cluster MAILCLUS hat zwei virtuelle Exchange-Server, auf jedem Knoten einen. EVS1 hat 320 Postfächer in
-    einem einzigen Informationsspeicher; seine Sicherung passt nicht mehr in die Nacht. EVS2 wurde letzte Woche gebaut und hat 60.
+    Situation: Es ist Dienstag, 8:00 Uhr. Im Cluster MAILCLUS läuft auf jedem Knoten ein virtueller
+    Exchange-Server. EVS1 hat 320 Postfächer in einem einzigen Postfachspeicher, dessen Sicherung das
+    nächtliche Zeitfenster überschreitet. EVS2 wurde letzte Woche eingerichtet und hat 60 Postfächer. Obwohl
+    EVS2 einwandfrei läuft, wird er unter „Überwachung und Status“ als kritisch gemeldet.
   - >-
-    Der Vertrieb, 120 Leute, soll auf EVS2 einen eigenen Informationsspeicher bekommen, in einer neuen Speichergruppe. Für deren Protokolle
-    wurde Datenträger U gekauft; noch liegt nichts darauf. Fällt ein Datenträger aus, dürfen nicht Protokolle und Datenbank zugleich weg sein.
+    Aufgabe: Erstellen Sie auf EVS2 eine Speichergruppe und einen Postfachspeicher für den Vertrieb.
+    Verschieben Sie die 120 Postfächer der Abteilung dorthin. Beheben Sie außerdem den Fehlalarm, damit er
+    keine echte Störung verdeckt.
   - >-
-    Es wird den ganzen Tag gearbeitet. Ein Postfach, das gerade verschoben wird, ist für seinen Besitzer ein paar Sekunden zu, mehr darf nicht
-    geschehen. Und seit letzter Woche zeigt Überwachung und Status EVS2 als kritisch, obwohl er läuft. Finden Sie heraus, warum, bevor es einen Grund gibt.
+    Vorgaben: Beim Ausfall eines Datenträgers dürfen Datenbank und Transaktionsprotokolle nicht zugleich
+    verloren gehen. Der leere Datenträger U ist für die Protokolle vorgesehen. Jedes Postfach darf beim
+    Verschieben einige Sekunden gesperrt sein. Weitere Unterbrechungen sind nicht zulässig.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: EVS1, value: "320 Postfächer, auf NODE1, Datenträger S" }
   - { label: EVS2, value: "60 Postfächer, auf NODE2, Datenträger T und U" }
-  - { label: Neue Speichergruppe, value: "auf EVS2, Protokolle und Systemdateien auf U, Postfachspeicher Sales mit der Datenbank auf T" }
-  - { label: Zu verschiebende Postfächer, value: "120, vom Informationsspeicher von EVS1 nach Sales" }
+  - label: Neue Speichergruppe
+    value: >-
+      Auf EVS2; Protokolle und Systemdateien auf Laufwerk U; Datenbank des Postfachspeichers Sales auf
+      Laufwerk T
+  - { label: Zu verschiebende Postfächer, value: "120, von EVS1 in den Postfachspeicher Sales" }
 objectives:
   room:
-    title: EVS2 hat eine Speichergruppe, deren Protokolle von der Datenbank getrennt liegen
+    title: Speichergruppe mit eigenem Protokolldatenträger auf EVS2 erstellen
     hints:
-      - Wo entstehen Speichergruppen und Informationsspeicher? Das Werkzeug liegt im Startmenü in einem eigenen Ordner.
       - >-
-        Im Exchange-System-Manager hat das Menü von EVS2 Neu, Speichergruppe. Das Menü der Speichergruppe hat Neu, Postfachspeicher. Sehen Sie
-        jeden Pfad an, bevor Sie OK drücken.
-      - - Start, Alle Programme, Microsoft Exchange, Exchange-System-Manager.
-        - EVS2, Neu, Speichergruppe; beide Pfade auf U.
-        - Dann Neu, Postfachspeicher, Name Sales, auf der Seite „Datenbank“ ein Pfad auf T.
-        - Beantworten Sie die Frage nach der Bereitstellung mit Ja.
+        Das Verwaltungsprogramm für Speichergruppen und Postfachspeicher finden Sie in einem eigenen Ordner im
+        Startmenü.
+      - >-
+        Erstellen Sie im Exchange-System-Manager auf EVS2 eine Speichergruppe und darin einen
+        Postfachspeicher. Prüfen Sie alle Pfade, bevor Sie auf „OK“ klicken.
+      - - Wählen Sie „Start“ > „Alle Programme“ > „Microsoft Exchange“ > „Exchange-System-Manager“.
+        - >-
+          Wählen Sie im Kontextmenü von EVS2 „Neu“ > „Speichergruppe“. Geben Sie für beide Pfade einen Ordner
+          auf Laufwerk U an.
+        - >-
+          Wählen Sie im Kontextmenü der neuen Speichergruppe „Neu“ > „Postfachspeicher“ und geben Sie den
+          Namen Sales ein. Legen Sie auf der Registerkarte „Datenbank“ einen Pfad auf Laufwerk T fest.
+        - Bestätigen Sie die Bereitstellung des Postfachspeichers mit „Ja“.
   moved:
-    title: EVS2 hat 180 Postfächer
+    title: 120 Postfächer auf EVS2 verschieben (danach insgesamt 180)
     hints:
-      - Postfächer verschiebt eine Aufgabe, und sie braucht keinen Ausfall.
-      - Unter dem Informationsspeicher von EVS1 steht Postfächer. In dessen Menü stehen die Exchange-Aufgaben.
-      - - „Exchange-Aufgaben“, „Postfach verschieben“, 120 Postfächer, Server EVS2, Postfachspeicher Sales.
-        - Lassen Sie beschädigte Elemente überspringen, sonst bleiben einige Postfächer zurück und müssen noch einmal verschoben werden.
+      - Beim Verschieben von Postfächern bleiben beide Postfachspeicher bereitgestellt.
+      - >-
+        Klicken Sie unter dem Postfachspeicher von EVS1 mit der rechten Maustaste auf „Postfächer“ und wählen
+        Sie „Exchange-Aufgaben“.
+      - - >-
+          Wählen Sie „Exchange-Aufgaben“ > „Postfach verschieben“. Geben Sie 120 Postfächer und als Ziel den
+          Postfachspeicher Sales auf EVS2 an.
+        - >-
+          Wählen Sie die Option zum Überspringen beschädigter Elemente. Andernfalls bleiben einige Postfächer
+          auf EVS1 zurück, und Sie müssen den Vorgang wiederholen.
   watched:
-    title: Überwachung und Status zeigt EVS2 als verfügbar
+    title: Fehlalarm für EVS2 beheben
     hints:
-      - Die Liste unter Überwachung und Status sagt, welcher Dienst fehlt. Müsste er dort laufen?
-      - Ein Cluster hat einen einzigen Message Transfer Agent, und er gehört zum ersten virtuellen Server.
-      - - Eigenschaften von EVS2, Seite „Überwachung“.
-        - Markieren Sie Microsoft Exchange-MTA-Stacks und klicken Sie auf Entfernen.
+      - >-
+        Unter „Überwachung und Status“ sehen Sie, welcher Dienst nicht läuft. Wird dieser Dienst auf EVS2
+        überhaupt benötigt?
+      - >-
+        In einem Cluster gibt es nur einen Message Transfer Agent (MTA). Er läuft auf dem ersten virtuellen
+        Server.
+      - - Öffnen Sie in den Eigenschaften von EVS2 die Registerkarte „Überwachung“.
+        - Markieren Sie „Microsoft Exchange-MTA-Stacks“ und klicken Sie auf „Entfernen“.
   survive:
-    title: NODE1 ist ausgefallen und alle Benutzer haben Mail
+    title: Ausfall von NODE1 überstehen
     hints:
-      - Bei wenigen Speichergruppen ist nichts zu tun. Lassen Sie Zeit vergehen.
-      - Zählen Sie die Speichergruppen beider virtuellen Server. Wie viele stellt ein Knoten bereit?
-      - Bleiben auf NODE2 Informationsspeicher ohne Bereitstellung, richten Sie NODE1, verschieben Sie EVS2 dorthin und stellen Sie sie bereit.
+      - >-
+        Wenn ein Knoten alle Speichergruppen bereitstellen kann, müssen Sie nicht eingreifen. Warten Sie, bis
+        NODE1 ausfällt.
+      - >-
+        Zählen Sie die Speichergruppen beider virtueller Server und vergleichen Sie die Summe mit der
+        Obergrenze pro Knoten.
+      - >-
+        Falls sich auf NODE2 nicht alle Speicher bereitstellen lassen, reparieren Sie NODE1. Verschieben Sie
+        EVS2 dorthin und stellen Sie die Speicher bereit.
 lessons:
-  - Ein Knoten stellt vier Speichergruppen bereit, gleich, wem sie gehören. Zählen Sie vor jeder neuen, was nach einem Failover zusammenkommt.
-  - Die Daten eines virtuellen Servers liegen auf Datenträgern der eigenen Gruppe, Protokolle und Datenbanken auf verschiedenen.
-  - Das Verschieben eines Postfachs kostet seinen Benutzer Sekunden. Eine Datenbank zu verschieben oder ihre Bereitstellung aufzuheben kostet alle die ganze Zeit.
-  - Ein Alarm, der immer rot ist, ist keiner. Nehmen Sie von der Liste, was nicht laufen kann.
+  - >-
+    Ein Knoten kann für alle seine virtuellen Server zusammen höchstens vier Speichergruppen bereitstellen.
+    Prüfen Sie vor dem Anlegen einer Speichergruppe, ob diese Grenze auch nach einem Failover eingehalten
+    wird.
+  - >-
+    Die Daten eines virtuellen Servers müssen auf Datenträgern seiner eigenen Clustergruppe gespeichert sein.
+    Verwenden Sie für Transaktionsprotokolle und Datenbanken getrennte Datenträger.
+  - >-
+    Das Verschieben eines Postfachs betrifft einen Benutzer für wenige Sekunden. Wenn Sie eine Datenbank
+    verschieben oder ihre Bereitstellung aufheben, sind alle zugehörigen Postfächer für die gesamte Dauer
+    nicht verfügbar.
+  - >-
+    Ein dauerhafter Fehlalarm kann echte Störungen verdecken. Überwachen Sie nur die Dienste, die auf dem
+    jeweiligen Server laufen sollen.

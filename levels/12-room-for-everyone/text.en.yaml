@@ -1,55 +1,75 @@
-title: Room for everyone
-summary: One virtual server is full, the other nearly empty. Build a storage group on disks of its own and move 120 mailboxes while people work.
+title: Add storage and move mailboxes
+summary: >-
+  Create a storage group with separate log and database disks, and move 120 mailboxes to it during business
+  hours.
 briefing:
   - >-
-    Tuesday, eight o'clock. The cluster MAILCLUS has two Exchange virtual servers, one on each node. EVS1 has 320 mailboxes in a
-    single store; its backup no longer fits into the night. EVS2 was built last week and has 60.
+    Situation: It is 8:00 AM on Tuesday. The MAILCLUS cluster runs one Exchange Virtual Server on each node.
+    EVS1 has 320 mailboxes in a single store, and its backup no longer finishes overnight. EVS2 was created
+    last week and has 60 mailboxes. Although EVS2 works normally, Monitoring and Status reports it as
+    critical.
   - >-
-    The sales department, 120 people, is to have a store of its own on EVS2, in a new storage group. Disk U was bought for the logs
-    of that group; nothing lies on it yet. If a disk breaks, logs and database must not be gone together.
+    Task: On EVS2, create a storage group and a mailbox store for the sales department. Move the department's
+    120 mailboxes to the new store. Then resolve the false alarm so that it does not hide a real problem.
   - >-
-    People work all day. A mailbox that is being moved is closed to its owner for a few seconds, and that is all that may happen. And
-    since last week Monitoring and Status shows EVS2 as critical although it works. Find out why, before it is critical for a reason.
+    Constraints: A single disk failure must not destroy both the database and its transaction logs. Disk U is
+    empty and reserved for the logs. The only acceptable downtime is the few seconds that it takes to move
+    each mailbox.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: EVS1, value: "320 mailboxes, on NODE1, disk S" }
   - { label: EVS2, value: "60 mailboxes, on NODE2, disks T and U" }
-  - { label: New storage group, value: "on EVS2, logs and system files on U, store Sales with its database on T" }
-  - { label: Mailboxes to move, value: "120, from the store of EVS1 to the store Sales" }
+  - label: New storage group
+    value: On EVS2; logs and system files on drive U; Sales store database on drive T
+  - { label: Mailboxes to move, value: "120, from the EVS1 mailbox store to the Sales store" }
 objectives:
   room:
-    title: EVS2 has a storage group whose logs lie apart from its database
+    title: Create a storage group on EVS2 with separate log and database disks
     hints:
-      - Where are storage groups and stores made? The tool is in the Start menu, in a folder of its own.
+      - The tool for managing storage groups and stores has its own folder on the Start menu.
       - >-
-        In Exchange System Manager the menu of EVS2 has New, Storage Group. The menu of the storage group has New, Mailbox Store. Look
-        at each path before you press OK.
-      - - Start, All Programs, Microsoft Exchange, Exchange System Manager.
-        - EVS2, New, Storage Group; both paths on U.
-        - Then New, Mailbox Store, name Sales, on the page “Database” a path on T.
-        - Answer Yes when you are asked to mount it.
+        In Exchange System Manager, add a storage group to EVS2, and then add a mailbox store to that group.
+        Check each path before you select OK.
+      - - Select “Start” > “All Programs” > “Microsoft Exchange” > “Exchange System Manager”.
+        - Right-click EVS2 and select “New” > “Storage Group”. Set both paths to a folder on drive U.
+        - >-
+          Right-click the new storage group and select “New” > “Mailbox Store”. Name the store Sales. On the
+          “Database” tab, enter a path on drive T.
+        - When you are prompted to mount the store, select “Yes”.
   moved:
-    title: EVS2 has 180 mailboxes
+    title: Move 120 mailboxes to EVS2, for a total of 180
     hints:
-      - Mailboxes are moved by a task, and the task needs no outage.
-      - Below the store of EVS1 is the place Mailboxes. Its menu has “Exchange Tasks”.
-      - - “Exchange Tasks”, “Move Mailbox”, 120 mailboxes, server EVS2, store Sales.
-        - Let the wizard skip corrupted items, or some mailboxes stay behind and have to be moved once more.
+      - You can move mailboxes while both stores remain mounted.
+      - Under the EVS1 mailbox store, right-click “Mailboxes” and select “Exchange Tasks”.
+      - - >-
+          Select “Exchange Tasks” > “Move Mailbox”. Specify 120 mailboxes, and select the Sales store on EVS2
+          as the destination.
+        - >-
+          Select the option to skip corrupted items. Otherwise, some mailboxes will remain on EVS1 and you
+          will have to repeat the move.
   watched:
-    title: Monitoring and Status shows EVS2 as available
+    title: Resolve the false monitoring alarm for EVS2
     hints:
-      - The list at Monitoring and Status says which service is missing. Ought it to run there?
-      - A cluster has one message transfer agent, and it belongs to the first virtual server.
-      - - Properties of EVS2, page “Monitoring”.
-        - Select Microsoft Exchange MTA Stacks and press “Remove”.
+      - Monitoring and Status shows which service is not running. Is that service supposed to run on EVS2?
+      - A cluster has only one message transfer agent (MTA), which runs on the first virtual server.
+      - - Open the EVS2 properties and select the “Monitoring” tab.
+        - Select Microsoft Exchange MTA Stacks, and then select “Remove”.
   survive:
-    title: NODE1 has failed and all users have mail
+    title: Survive the failure of NODE1
     hints:
-      - With few storage groups nothing has to be done. Let time pass.
-      - Count the storage groups of both virtual servers. How many does one node mount?
-      - If stores stay dismounted on NODE2, mend NODE1, move EVS2 there and mount them.
+      - If one node can mount all the storage groups, no action is required. Wait for NODE1 to fail.
+      - Count the storage groups on both virtual servers, and compare the total with the limit for one node.
+      - If any stores remain dismounted on NODE2, repair NODE1, move EVS2 to it, and mount the stores.
 lessons:
-  - A node mounts four storage groups, whoever they belong to. Before you make one, count what meets after a failover.
-  - Data of a virtual server lies on disks of its own group. Logs and databases lie on different ones.
-  - A mailbox move costs each user seconds. Moving a database, or dismounting its store, costs all of them the whole time.
-  - An alarm that is always red is no alarm. Take off the list what cannot run.
+  - >-
+    A node can mount up to four storage groups across all its virtual servers. Before you add a storage group,
+    check how many one node would host after a failover.
+  - >-
+    A virtual server's data must be stored on disks in its own cluster group. Keep transaction logs and
+    databases on separate disks.
+  - >-
+    Moving a mailbox interrupts one user for a few seconds. Moving a database or dismounting a store
+    interrupts all its users until the store is mounted again.
+  - >-
+    A persistent false alarm can hide a real failure. Monitor only the services that are supposed to run on
+    each server.

@@ -1,31 +1,31 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The disk has always been good enough: with it the whole cluster goes, although every node and all mail is well (Q-46).
+  # The cluster still uses the quorum disk and stops when that disk fails (Q-46).
   - id: keeps-the-disk
     leaveOut: [majority, tidy, line, force]
     expect: { outcome: lost, unmet: [disk, site], loss: { kind: diagnosis, userMinutes: 10000 } }
 
-  # The set is made and online, and nobody tells the cluster that it is the quorum now (Q-5).
+  # The Majority Node Set resource is online but is never made the quorum resource (Q-5).
   - id: makes-it-only
     leaveOut: [quorum, tidy, line, force]
     expect: { outcome: lost, unmet: [disk] }
 
-  # The dead disk is still a resource of the Cluster Group, which goes round with it until it may not any more (P-12).
+  # The failed disk remains in the Cluster Group, which fails over until it exceeds its threshold (P-12).
   - id: leaves-the-disk-behind
     leaveOut: [tidy]
     expect: { outcome: lost, unmet: [calm, cut] }
 
-  # Two of three work, so the line can wait: the next losses then take the majority, and the forced quorum comes too late for the goal.
+  # The link is not repaired, so NODE3 never rejoins and the next node failure causes a loss of quorum.
   - id: leaves-the-line
     leaveOut: [line, force]
     expect: { outcome: lost, unmet: [whole, site] }
 
-  # One of three is no majority: it waits for two servers that will not come back (Q-36).
+  # Without forced quorum, NODE3 waits indefinitely for a majority (Q-36).
   - id: waits-for-the-others
     leaveOut: [force]
     expect: { outcome: lost, unmet: [site] }
 
-  # Somebody has to read first what /forcequorum wants.
+  # Quorum is forced after a one-minute delay.
   - id: reads-first
     leaveOut: [force]
     insert:
@@ -35,7 +35,7 @@ blunders:
           - { wait: 1m, patience: 1m, do: { type: startClusterService, node: NODE3, switches: /forcequorum NODE3 } }
     expect: { outcome: won, medal: silver }
 
-  # The service tries again each minute, and somebody watches it do so for half an hour.
+  # Quorum is forced only after 30 minutes of failed automatic restarts.
   - id: watches-it-try
     leaveOut: [force]
     insert:

@@ -20,7 +20,8 @@ tools:
   - task-manager
   - system-properties
 
-# Rack A is the main building, rack B the annex. Each has its own line to the users; the array mirrors itself and lasts.
+# Rack A is the main building, and rack B is the annex. Each has its own client uplink. The array is assumed
+# to be mirrored and survives the site failure.
 devices:
   - { name: LAN-SW1, model: lan-switch-16, rack: A, unit: 16, on: true, uplink: true }
   - { name: FC-SW1, model: fc-switch-8, rack: A, unit: 14, on: true }
@@ -36,7 +37,8 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# One line between the buildings, from LAN-SW1 port 16 to LAN-SW2 port 16, carries both networks; the fabrics have lines of their own.
+# Both networks share one link between the buildings (port 16 on each LAN switch). The Fibre Channel fabrics
+# have separate links.
 cables:
   - { kind: power, from: PDU-A/out1, to: NODE1/psu1 }
   - { kind: power, from: UPS-A/out1, to: NODE1/psu2 }
@@ -88,7 +90,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# A single quorum disk for two buildings (T-2 where T-3 belongs). MSDTC has a disk of its own, so that nothing stands on Q but the quorum.
+# The cluster uses a quorum disk (T-2) but needs a majority node set (T-3). MSDTC has its own disk, so drive Q
+# holds only the quorum.
 past:
   presets:
     - three-windows-prepared
@@ -125,13 +128,13 @@ faults:
     kind: disk
     target: { kind: disk, letter: Q }
     delay: [60m, 80m]
-  # Whoever digs in the yard hits the one line between the buildings (W-26).
+  # Construction work cuts the only network link between the buildings (W-26).
   - id: line-cut
     kind: cable
     target: { kind: port, port: LAN-SW1/16 }
     when: { kind: faultSurvived, fault: quorum-disk }
     delay: [60m, 80m]
-  # The main building burns: first one server, then the other (Q-32, Q-38).
+  # A fire in the main building destroys NODE1 and then NODE2 (Q-32, Q-38).
   - id: first-of-main
     kind: switch
     target: { kind: device, device: NODE1 }

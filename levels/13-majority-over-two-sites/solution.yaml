@@ -1,4 +1,4 @@
-# The quorum goes from the disk to a majority (Q-5); the line is mended; when the majority is gone for good, the rest is told that it is enough (Q-38).
+# Switch to a majority node set (Q-5), repair the link, and force quorum after the main site is lost (Q-38).
 steps:
   - name: majority
     do:

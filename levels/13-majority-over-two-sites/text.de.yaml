@@ -1,64 +1,103 @@
-title: Mehrheit über zwei Standorte
-summary: Drei Knoten in zwei Gebäuden und ein Quorumdatenträger. Lassen Sie stattdessen die Knoten abstimmen, und finden Sie heraus, was eine Mehrheit wert ist, wenn sie fehlt.
+title: Hauptknotensatz für zwei Standorte
+summary: >-
+  Stellen Sie einen Cluster mit zwei Standorten auf einen Hauptknotensatz um. Nehmen Sie ihn nach dem Ausfall
+  des Hauptstandorts wieder in Betrieb.
 briefing:
   - >-
-    Mittwoch, acht Uhr. NODE1 und NODE2 stehen im Haupthaus, NODE3 und das Speichersystem im Nebengebäude. Dreihundert Menschen haben ihre
-    Mail von NODE3. Eine Leitung verbindet die Häuser, und beide Netzwerke laufen durch sie.
+    Situation: Es ist Mittwoch, 8:00 Uhr. NODE1 und NODE2 stehen im Hauptgebäude, NODE3 und das Speichersystem
+    im Nebengebäude. NODE3 versorgt 300 Benutzer. Beide Netzwerke nutzen dieselbe Leitung zwischen den
+    Gebäuden. Der Quorumdatenträger macht ungewöhnliche Geräusche. Sein Ausfall würde den Cluster auf allen
+    drei Knoten stilllegen.
   - >-
-    Wer den Quorumdatenträger hält, ist der Cluster. Für einen Raum war das eine gute Regel. Hier heißt es, dass ein Datenträger
-    drei gesunde Knoten stilllegen kann und dass niemand fragt, wo die meisten sind. Der Datenträger macht seit gestern Geräusche.
+    Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt. Halten Sie die
+    Postfächer den ganzen Tag über verfügbar.
   - >-
-    Geben Sie dem Cluster ein Quorum, das kein Datenträger ist. Danach fällt der Datenträger aus, im Hof gräbt jemand, und am
-    frühen Nachmittag geht das Haupthaus verloren, ein Server nach dem anderen. Sorgen Sie dafür, dass es Mail gibt.
+    Vorgaben: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später wird bei
+    Bauarbeiten die Leitung zwischen den Gebäuden unterbrochen. Am frühen Nachmittag fallen beide Knoten im
+    Hauptgebäude nacheinander dauerhaft aus.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1, NODE2 und NODE3" }
-  - { label: Haupthaus, value: "Rack A: NODE1, NODE2, der Domänencontroller" }
-  - { label: Nebengebäude, value: "Rack B: NODE3 und ARRAY1; EVS1 und die Clustergruppe (Cluster Group) sind auf NODE3" }
-  - { label: Leitung dazwischen, value: "LAN-SW1, Anschluss 16, zu LAN-SW2, Anschluss 16" }
-  - { label: Neues Quorum, value: "eine Ressource vom Typ Hauptknotensatz in der Cluster Group" }
-  - { label: Mehrheit, value: "zwei von dreien" }
+  - { label: Hauptgebäude, value: "Rack A: NODE1, NODE2 und Domänencontroller" }
+  - { label: Nebengebäude, value: "Rack B: ARRAY1 und NODE3 (Besitzer von EVS1 und Cluster Group)" }
+  - { label: Standortverbindung, value: "Zwischen LAN-SW1 und LAN-SW2, jeweils Anschluss 16" }
+  - { label: Neues Quorum, value: "Ressource vom Typ Hauptknotensatz in der Cluster Group" }
+  - { label: Erforderliche Mehrheit, value: "Zwei von drei Knoten" }
 objectives:
   disk:
-    title: Der Quorumdatenträger ist ausgefallen, und niemand hat es gemerkt
+    title: Ausfall des Quorumdatenträgers überstehen
     hints:
-      - Was geschieht mit einem Cluster, dessen Quorumressource ausfällt? Hilft es, dass alle Knoten gesund sind?
-      - Ein Quorum lässt sich im laufenden Betrieb wechseln. Zuerst muss es die Ressource geben und sie online sein, dann muss es der Cluster erfahren.
-      - - Wählen Sie in der Clusterverwaltung „Datei“, „Neu“, „Ressource“, Typ Hauptknotensatz, Gruppe Cluster Group, und schalten Sie sie online.
-        - Öffnen Sie die Eigenschaften des Clusters, Registerkarte „Quorum“, und wählen Sie sie aus.
-        - Stellen Sie dann das Tempo auf das nächste Ereignis.
+      - Mit der Quorumressource fällt der gesamte Cluster aus, selbst wenn alle Knoten intakt sind.
+      - >-
+        Sie können die Quorumressource im laufenden Betrieb wechseln. Erstellen Sie die neue Ressource,
+        schalten Sie sie online und legen Sie sie dann als Quorumressource fest.
+      - - >-
+          Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Ressource“. Erstellen Sie in der Cluster
+          Group eine Ressource vom Typ Hauptknotensatz und schalten Sie sie online.
+        - Wählen Sie in den Clustereigenschaften auf der Registerkarte „Quorum“ die neue Ressource aus.
+        - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
   calm:
-    title: Die Cluster Group ist ohne den Datenträger online
+    title: Cluster Group ohne Disk Q online halten
     hints:
-      - Eine Ressource, die kein Quorum mehr ist, ist noch immer eine Ressource. Was geschieht mit ihrer Gruppe, wenn sie ausfällt?
-      - Disk Q braucht jetzt niemand mehr. Die Gruppe ist ruhig, sobald sie ihn nicht mehr enthält.
-      - - Nehmen Sie Disk Q offline, falls er nicht schon fehlgeschlagen ist, und löschen Sie ihn.
-        - Ist die Cluster Group mit ihm fehlgeschlagen, schalten Sie sie online.
+      - >-
+        Der frühere Quorumdatenträger ist weiterhin eine Ressource der Cluster Group. Wie wirkt sich sein
+        Ausfall auf die Gruppe aus?
+      - >-
+        Von Disk Q hängt keine Ressource ab. Entfernen Sie den Datenträger aus der Gruppe, damit er nicht
+        wiederholt ein Failover auslöst.
+      - - Schalten Sie Disk Q gegebenenfalls offline und löschen Sie die Ressource.
+        - Falls die Cluster Group fehlgeschlagen ist, schalten Sie sie wieder online.
   cut:
-    title: Die Leitung ist durchtrennt, und die Benutzer haben Mail
+    title: Ausfall der Standortverbindung überstehen
     hints:
-      - Zwei Knoten sehen einander, einer sieht niemanden. Wer darf weitermachen?
-      - Beobachten Sie NODE3 im Systemprotokoll. Er beendet seinen Dienst, obwohl an ihm nichts defekt ist. EVS1 geht dorthin, wo die Mehrheit ist.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Mit einem Hauptknotensatz ist nichts zu tun.
-        - Steht der Cluster noch auf dem Datenträger, stellen Sie die Leitung sofort wieder her.
+      - >-
+        Beim Ausfall der Leitung wird NODE3 von den beiden anderen Knoten getrennt. Welche Partition hat die
+        Mehrheit?
+      - >-
+        Prüfen Sie das Systemprotokoll von NODE3. Der Clusterdienst wird dort beendet, obwohl der Server
+        intakt ist. Die Partition mit der Mehrheit übernimmt EVS1.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - Wenn der Cluster einen Hauptknotensatz verwendet, müssen Sie nicht eingreifen.
+        - >-
+          Falls der Cluster noch den Quorumdatenträger verwendet, stellen Sie die Verbindung sofort wieder
+          her.
   whole:
-    title: Alle drei Knoten sind wieder Mitglieder
+    title: NODE3 wieder mit dem Cluster verbinden
     hints:
-      - Was fehlt NODE3, um den anderen beizutreten?
-      - An einem der beiden Switches ist ein Stecker herausgezogen. Ein Dienst, dem die Mehrheit fehlt, versucht es jede Minute neu.
-      - - Stecken Sie ein Netzwerkkabel von LAN-SW1, Port 16, zu LAN-SW2, Port 16.
-        - NODE3 tritt von selbst bei.
-        - Lassen Sie EVS1, wo er ist.
+      - Prüfen Sie, ob NODE3 mit den anderen Knoten kommunizieren kann.
+      - >-
+        Die Kabelverbindung zwischen den beiden Switches ist getrennt. Nach dem Verlust des Quorums versucht
+        der Clusterdienst jede Minute, dem Cluster wieder beizutreten.
+      - - Verbinden Sie Anschluss 16 von LAN-SW1 über ein Netzwerkkabel mit Anschluss 16 von LAN-SW2.
+        - Warten Sie, bis NODE3 dem Cluster wieder beigetreten ist.
+        - >-
+          Belassen Sie EVS1 auf dem aktuellen Knoten. Das Verschieben der Gruppe würde zusätzliche Ausfallzeit
+          verursachen.
   site:
-    title: Das Haupthaus ist verloren, und die Benutzer haben Mail
+    title: Betrieb nach Ausfall des Hauptgebäudes wiederherstellen
     hints:
-      - Nach dem ersten Server sind noch zwei von dreien da. Wie viele dürfen noch ausfallen?
-      - Einer von dreien ist keine Mehrheit und wird nie wieder eine. Für diesen Tag hat der Dienst einen Startparameter.
-      - - Warten Sie, bis NODE3 seinen Dienst beendet hat.
-        - Schreiben Sie in seiner Eingabeaufforderung net start clussvc /forcequorum NODE3, oder geben Sie in Dienste /forcequorum NODE3 als Startparameter ein.
-        - Die Gruppen kommen von selbst online.
+      - >-
+        Nach dem ersten Ausfall laufen noch zwei von drei Knoten. Bleibt das Quorum erhalten, wenn ein
+        weiterer Knoten ausfällt?
+      - >-
+        NODE3 hat allein keine Mehrheit, und die anderen Knoten sind dauerhaft ausgefallen. Für diesen Fall
+        bietet der Clusterdienst einen Startparameter.
+      - - Warten Sie, bis der Clusterdienst auf NODE3 beendet wurde.
+        - >-
+          Führen Sie auf NODE3 in der Eingabeaufforderung net start clussvc /forcequorum NODE3 aus. Alternativ
+          können Sie den Clusterdienst unter „Dienste“ mit dem Startparameter /forcequorum NODE3 starten.
+        - Warten Sie, bis die Gruppen online sind.
 lessons:
-  - Ein einzelner Quorumdatenträger lässt einen Knoten von vielen weitermachen und nimmt alle mit, wenn er ausfällt. Beim Hauptknotensatz ist es umgekehrt.
-  - Von drei Knoten darf einer ausfallen, von fünf zwei. Von zweien keiner, und von vieren nicht mehr als von dreien. Zwei Häuser mit gleich vielen Knoten sind ein Patt.
-  - Die Seite ohne Mehrheit hört auf, obwohl sie gesund ist. Das ist der Preis dafür, dass nie zwei Cluster auf denselben Datenträger schreiben.
-  - Ein erzwungenes Quorum ist das Versprechen, dass die anderen fernbleiben. Wer es gibt, muss wissen, dass sie aus sind, nicht nur, dass sie schweigen.
+  - >-
+    Ein Cluster mit Quorumdatenträger läuft auch mit nur einem Knoten weiter, der Datenträger ist jedoch ein
+    Single Point of Failure. Ein Hauptknotensatz benötigt keinen Quorumdatenträger, dafür aber mehr als die
+    Hälfte der Knoten.
+  - >-
+    Ein Hauptknotensatz mit drei oder vier Knoten verkraftet einen Knotenausfall. Bei fünf Knoten dürfen zwei
+    ausfallen, bei zwei Knoten keiner. Sind die Knoten gleichmäßig auf zwei Standorte verteilt, hat kein
+    Standort allein die Mehrheit.
+  - >-
+    In einer Partition ohne Mehrheit wird der Clusterdienst auch auf intakten Knoten beendet. So wird
+    verhindert, dass zwei Partitionen auf denselben Datenträger schreiben (Split-Brain).
+  - >-
+    Erzwingen Sie das Quorum nur, wenn die anderen Knoten nachweislich außer Betrieb sind und bleiben. Ein
+    nicht erreichbarer Knoten kann noch laufen.

@@ -1,64 +1,95 @@
-title: A majority over two sites
-summary: Three nodes in two buildings and one quorum disk. Let the nodes vote instead, and find out what a majority is worth when it is gone.
+title: Majority node set across two sites
+summary: >-
+  Replace the quorum disk of a two-site cluster with a majority node set, and then recover from the loss of
+  the main site.
 briefing:
   - >-
-    Wednesday, eight o'clock. NODE1 and NODE2 stand in the main building, NODE3 and the array in the annex. Three hundred
-    people have their mail from NODE3. One line joins the buildings, and both networks run through it.
+    Situation: It is 8:00 AM on Wednesday. NODE1 and NODE2 are in the main building. NODE3, which serves 300
+    users, is in the annex with the storage array. Both networks share a single link between the buildings.
+    The quorum disk is making unusual noises, and its failure would stop the cluster on all three nodes.
   - >-
-    Whoever holds the quorum disk is the cluster. That was a good rule for one room. Here it means that one disk can stop three
-    healthy nodes, and that nobody asks where most of them are. The disk has begun to make noises.
+    Task: Switch to a quorum model that does not depend on a shared disk, and keep the mailboxes available
+    throughout the day.
   - >-
-    Give the cluster a quorum that is no disk. Then the disk will fail, somebody will dig in the yard, and early in the afternoon the main
-    building will be lost, one server after the other. See that the mail goes on.
+    Constraints: You must make the change before the quorum disk fails. Later, construction work will cut the
+    link between the buildings. In the early afternoon, both nodes in the main building will fail permanently,
+    one after the other.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1, NODE2 and NODE3" }
-  - { label: Main building, value: "rack A: NODE1, NODE2, the domain controller" }
-  - { label: Annex, value: "rack B: NODE3 and ARRAY1; EVS1 and the Cluster Group are on NODE3" }
-  - { label: Line between them, value: "LAN-SW1, port 16, to LAN-SW2, port 16" }
-  - { label: New quorum, value: "a resource of type Majority Node Set in the Cluster Group" }
-  - { label: Majority, value: "two of three" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1, NODE2, and NODE3" }
+  - { label: Main building, value: "Rack A: NODE1, NODE2, and the domain controller" }
+  - { label: Annex, value: "Rack B: ARRAY1 and NODE3, which owns EVS1 and the Cluster Group" }
+  - { label: Link between sites, value: "LAN-SW1 port 16 to LAN-SW2 port 16" }
+  - { label: New quorum, value: "Majority Node Set resource in the Cluster Group" }
+  - { label: Required majority, value: "Two of the three nodes" }
 objectives:
   disk:
-    title: The quorum disk has failed and nobody has noticed
+    title: Survive the failure of the quorum disk
     hints:
-      - What happens to a cluster whose quorum resource fails? Does it help that all its nodes are well?
-      - A quorum can be changed while the cluster runs. First the resource has to be there and online, then the cluster has to be told.
-      - - In Cluster Administrator choose “File”, “New”, “Resource”, type Majority Node Set, group Cluster Group, and bring it online.
-        - Open the properties of the cluster, tab “Quorum”, and choose it.
-        - Then set the pace to the next event.
+      - If the quorum resource fails, the cluster stops even when all its nodes are healthy.
+      - >-
+        You can change the quorum resource while the cluster is running. Create the new resource, bring it
+        online, and then designate it as the quorum resource.
+      - - >-
+          In Cluster Administrator, select “File” > “New” > “Resource”. Create a Majority Node Set resource in
+          the Cluster Group and bring it online.
+        - Open the cluster properties. On the “Quorum” tab, select the new resource.
+        - Select “Next event” to skip ahead to the failure.
   calm:
-    title: The Cluster Group is online without the disk
+    title: Keep the Cluster Group online without Disk Q
     hints:
-      - A resource that is no quorum any more is still a resource. What happens to its group when it fails?
-      - Nothing needs Disk Q now. The group is calm as soon as it does not contain it.
-      - - Take Disk Q offline, unless it has failed already, and delete it.
-        - If the Cluster Group has failed with it, bring the group online.
+      - >-
+        The former quorum disk is still a resource in the Cluster Group. How does its failure affect the
+        group?
+      - >-
+        No other resource depends on Disk Q. Remove it so that it does not cause the group to fail over
+        repeatedly.
+      - - If Disk Q is still online, take it offline. Then delete the resource.
+        - If the Cluster Group has failed, bring it online.
   cut:
-    title: The line is cut and the users have mail
+    title: Survive the loss of the link between sites
     hints:
-      - Two nodes see each other, one sees nobody. Who may go on?
-      - Watch NODE3 in the System log. It stops its service although nothing of it is broken. EVS1 goes to where the majority is.
-      - - Set the pace to the next event.
-        - With a Majority Node Set nothing has to be done.
-        - If the cluster stands on the disk still, heal the line at once.
+      - When the link fails, NODE3 is isolated from the other two nodes. Which partition has a majority?
+      - >-
+        Check the System log on NODE3. Its Cluster service stops even though the server is healthy, and EVS1
+        fails over to the partition that has a majority.
+      - - Select “Next event” to skip ahead to the failure.
+        - If the cluster uses a majority node set, no action is required.
+        - If the cluster still uses the quorum disk, restore the link immediately.
   whole:
-    title: All three nodes are members again
+    title: Return NODE3 to the cluster
     hints:
-      - What does NODE3 lack to join the others?
-      - One plug has come out, in one of the two switches. A service that lost its majority tries again each minute.
-      - - Plug a network cable from LAN-SW1, port 16, to LAN-SW2, port 16.
-        - NODE3 joins by itself.
-        - Leave EVS1 where it is.
+      - Check whether NODE3 can communicate with the other nodes.
+      - >-
+        The cable between the two switches is disconnected. After losing quorum, the Cluster service tries to
+        rejoin the cluster every minute.
+      - - Connect a network cable from port 16 on LAN-SW1 to port 16 on LAN-SW2.
+        - Wait for NODE3 to rejoin the cluster.
+        - Leave EVS1 on its current node. Moving the group would cause more downtime.
   site:
-    title: The main building is lost and the users have mail
+    title: Recover from the loss of the main building
     hints:
-      - After the first server two of three are left. How many may still fail?
-      - One of three is no majority and never will be one again. The service has a start parameter for that day.
-      - - Wait until NODE3 has stopped its service.
-        - At its Command Prompt write net start clussvc /forcequorum NODE3, or enter /forcequorum NODE3 as start parameter in Services.
-        - The groups come online by themselves.
+      - >-
+        After the first node fails, two of the three nodes remain. Can the cluster maintain quorum if another
+        node fails?
+      - >-
+        NODE3 cannot form a majority alone, and the other nodes will not recover. The Cluster service has a
+        start parameter for this situation.
+      - - Wait until the Cluster service stops on NODE3.
+        - >-
+          On NODE3, run net start clussvc /forcequorum NODE3 at a command prompt. Alternatively, open Services
+          and start the Cluster service with the start parameter /forcequorum NODE3.
+        - Wait for the groups to come online.
 lessons:
-  - A single quorum disk lets one node of many go on, and takes all of them along when it fails. A majority node set is the other way round.
-  - Of three nodes one may fail, of five two. Of two none may, and of four no more than of three. A building with as many nodes as the other is a draw.
-  - The side without a majority stops although it is well. That is the price for never having two clusters write to one disk.
-  - A forced quorum is a promise that the others stay away. Whoever gives it must know that they are down, not only that they are silent.
+  - >-
+    A cluster with a quorum disk can run on one remaining node, but the disk is a single point of failure. A
+    majority node set needs no quorum disk but requires more than half of the nodes to be running.
+  - >-
+    A majority node set with three or four nodes tolerates one node failure. A five-node cluster tolerates two
+    failures, and a two-node cluster tolerates none. If the nodes are split evenly between two sites, neither
+    site has a majority on its own.
+  - >-
+    The Cluster service stops on nodes in a minority partition, even if they are healthy. This behavior
+    prevents a split-brain condition, in which two partitions write to the same disk.
+  - >-
+    Before you force quorum, confirm that the other nodes are down and will stay down. A node that is
+    unreachable might still be running.

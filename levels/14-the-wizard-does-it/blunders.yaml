@@ -1,16 +1,16 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The wizard is done and two hundred people have mail: on one node, as before (T-1).
+  # The EVS is online, but no second node is added (T-1).
   - id: stays-alone
     leaveOut: [quorum, join, setup]
     expect: { outcome: lost, unmet: [two, survive] }
 
-  # A cluster with a local quorum takes nobody in (Q-1).
+  # Nodes cannot be added to a cluster that uses a local quorum (Q-1).
   - id: asks-a-second-node-in
     leaveOut: [quorum, setup]
     expect: { outcome: lost, refused: quorum.localNeedsOneNode, unmet: [two] }
 
-  # The application in the same breath as the virtual server: the name that it needs is not online yet (E-29).
+  # Creating the System Attendant is rejected because the network name is still offline (E-29).
   - id: all-in-one-go
     insert:
       - after: wizard
@@ -32,12 +32,12 @@ blunders:
                   dataDirectory: S:\Exchsrvr
     expect: { outcome: won, medal: gold, refused: exchange.nameNotOnline }
 
-  # The second node is a member, and nobody has run Setup there (E-66).
+  # NODE2 joins the cluster, but Exchange is not installed on it (E-66).
   - id: forgets-setup
     leaveOut: [setup]
     expect: { outcome: lost, unmet: [grown, survive] }
 
-  # "Let us see whether it works": once over to the new node. That is good practice.
+  # A single failover test is good practice and does not affect the medal.
   - id: tries-it
     insert:
       - after: setup
@@ -45,7 +45,7 @@ blunders:
           - { wait: 20m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 150 } }
 
-  # Over and back, and once more.
+  # The group is moved three times. Only the first round trip counts as a failover test.
   - id: tries-it-thrice
     insert:
       - after: setup
@@ -55,7 +55,7 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 600 } }
 
-  # "Just for a moment": the group is taken offline in office hours, and then somebody has a question.
+  # The group is left offline for several minutes during business hours.
   - id: takes-it-offline
     insert:
       - after: setup

@@ -31,7 +31,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths, a heartbeat cable of its own: the wiring is as it should be.
+# The cabling is correct: two power feeds, two storage paths, and a dedicated heartbeat cable.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -68,7 +68,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# A cluster of one (T-1): a local quorum, nobody to join it (Q-1). Exchange is there; Disk S waits in a group of its own (E-28).
+# A single-node cluster (T-1) with a local quorum (Q-1). Exchange is installed, and Disk S is in a separate
+# group (E-28).
 past:
   presets: [windows-prepared, one-node-cluster, exchange-on-node1]
   lasts: 24h

@@ -1,4 +1,5 @@
-# The wizard makes a virtual server of the disk's group (E-28, U-25); the System Attendant follows when the name is online (E-29). Then the one node becomes two (T-1, Q-5).
+# Use the wizard to turn the disk group into a virtual server (E-28, U-25). Create the System Attendant when
+# the network name is online (E-29). Then move the quorum and add NODE2 (T-1, Q-5).
 steps:
   - name: wizard
     do:

@@ -1,62 +1,98 @@
-title: Der Assistent macht das
-summary: Ein Cluster aus einem Knoten und ein Assistent, der einen virtuellen Server in einem Zug erstellt. Finden Sie heraus, was er Ihnen überlässt, und geben Sie dem Knoten einen Partner.
+title: Assistent für Clusteranwendungen
+summary: >-
+  Erstellen Sie mit dem Assistenten für Clusteranwendungen einen virtuellen Server in einem
+  Einzelknotencluster. Fügen Sie dann einen zweiten Knoten hinzu.
 briefing:
   - >-
-    Donnerstag, ein Uhr mittags. NODE1 ist ein Cluster für sich: Jemand hat ihn aufgesetzt, um Exchange auszuprobieren, und wollte ihn dann
-    behalten. NODE2 steht daneben, verkabelt und in Betrieb, und ist Mitglied von nichts.
+    Situation: Es ist Donnerstag, 13:00 Uhr. NODE1 wurde zum Testen von Exchange als Einzelknotencluster
+    eingerichtet und soll nun für 200 Benutzer in den Produktivbetrieb gehen. NODE2 ist verkabelt und läuft,
+    gehört aber noch nicht zum Cluster.
   - >-
-    Den virtuellen Server müssen Sie heute nicht Teil für Teil bauen. Die Clusterverwaltung hat einen Assistenten, der Gruppe, Adresse und
-    Namen auf einmal erstellt und dafür eine Gruppe mit einem Datenträger nehmen kann. Postfächer erstellt er nicht, und was Exchange
-    vorher braucht, weiß er nicht.
+    Aufgabe: Erstellen Sie in der Clusterverwaltung mit dem Assistenten für Clusteranwendungen einen
+    virtuellen Exchange-Server. Der Assistent legt IP-Adresse und Netzwerknamen in einer neuen Gruppe oder
+    einer vorhandenen Datenträgergruppe an. Sobald die Postfächer verfügbar sind, fügen Sie NODE2 hinzu und
+    bereiten Sie ihn für das Failover vor.
   - >-
-    Zweihundert Menschen warten. Haben sie ihre Mail, denken Sie an den Knoten: Solange er allein ist, ist sein nächster Ausfall auch ihrer.
-    Er kommt etwa zwei Stunden nach dem ersten Benutzer.
+    Vorgaben: Der Assistent erstellt keine Postfächer und berücksichtigt die Voraussetzungen für Exchange
+    nicht. Etwa zwei Stunden nach der ersten Benutzeranmeldung fällt der aktive Knoten aus.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1; Kennwort des Dienstkontos Heart-8eat" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1; Dienstkontokennwort Heart-8eat" }
   - { label: Virtueller Server, value: "EVS1, 10.1.0.31, Maske 255.255.0.0, Netzwerk Public" }
-  - { label: Seine Gruppe, value: "aus Disk Group 2 mit Disk S wird EVS1" }
-  - { label: Gruppen von Exchange, value: "First Administrative Group, First Routing Group" }
+  - { label: Ressourcengruppe, value: "Disk Group 2 (enthält Disk S), neuer Name EVS1" }
+  - { label: Exchange-Gruppen, value: "First Administrative Group, First Routing Group" }
   - { label: Datenverzeichnis, value: "S:\\Exchsrvr" }
-  - { label: Quorum jetzt und später, value: "Lokales Quorum (Local Quorum); Disk Q:" }
-  - { label: Zweiter Knoten, value: "NODE2, Exchange in C:\\Program Files\\Exchsrvr" }
+  - { label: Quorumressource, value: "Local Quorum (aktuell), Disk Q: (geplant)" }
+  - { label: Zweiter Knoten, value: "NODE2, Exchange-Pfad C:\\Program Files\\Exchsrvr" }
 objectives:
   mail:
-    title: Der virtuelle Server ist online, und die Benutzer haben Mail
+    title: EVS1 erstellen und online schalten
     steps:
-      name: EVS1 mit Adresse und Name online
-      attendant: Die Systemaufsicht von EVS1 online
-      store: Der Informationsspeicher online
+      name: IP-Adresse und Netzwerknamen online schalten
+      attendant: Systemaufsicht online schalten
+      store: Informationsspeicher online schalten
     hints:
-      - Ein Assistent erstellt Ressourcen. Welche der vier, die Sie vom Bau von Hand kennen, erstellt er, und welche geht erst, wenn andere online sind?
       - >-
-        Datei, „Anwendung konfigurieren“: ein neuer virtueller Server in einer vorhandenen Ressourcengruppe, damit Disk S
-        schon da ist. Sagen Sie, dass Sie die Ressource der Anwendung später erstellen. Was der Assistent erstellt hat, ist
-        offline.
-      - - Wählen Sie Disk Group 2, nennen Sie die Gruppe EVS1, Name EVS1, Adresse 10.1.0.31, jetzt keine Anwendung.
-        - Schalten Sie EVS1 online.
-        - "Starten Sie dann den Assistenten erneut mit dem vorhandenen virtuellen Server EVS1, oder „Neu“, „Ressource“: Microsoft Exchange-Systemaufsicht, abhängig vom Netzwerknamen und von Disk S, Gruppen und Verzeichnis wie im Plan."
-        - Schalten Sie EVS1 online.
+        Der virtuelle Server benötigt IP-Adresse, Netzwerkname, Datenträger und Systemaufsicht. Welche dieser
+        Ressourcen lässt sich erst erstellen, wenn andere bereits online sind?
+      - >-
+        Wählen Sie „Datei“ > „Anwendung konfigurieren“ und erstellen Sie einen virtuellen Server in der
+        Gruppe, die Disk S enthält. Geben Sie an, dass Sie die Anwendungsressource später erstellen. Die neuen
+        Ressourcen sind zunächst offline.
+      - - >-
+          Wählen Sie im Assistenten Disk Group 2 aus und benennen Sie die Gruppe in EVS1 um. Geben Sie den
+          Netzwerknamen EVS1 und die IP-Adresse 10.1.0.31 ein. Erstellen Sie noch keine Anwendungsressource.
+        - Schalten Sie die Gruppe EVS1 online.
+        - >-
+          Starten Sie den Assistenten erneut für den vorhandenen virtuellen Server EVS1 oder wählen Sie „Neu“
+          > „Ressource“. Erstellen Sie eine Ressource vom Typ Microsoft Exchange-Systemaufsicht.
+        - >-
+          Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
+          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+        - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   two:
-    title: Der Cluster hat zwei Knoten
+    title: NODE2 zum Cluster hinzufügen
     hints:
-      - Der Assistent zum Hinzufügen von Knoten sagt, warum er nicht will. Wo liegt das Quorum dieses Clusters, und wer könnte es sonst noch lesen?
-      - Ein lokales Quorum ist für einen Knoten. Eine andere Ressource dieses Clusters kann das Quorum sein, und sie ist schon online.
-      - - Eigenschaften des Clusters, Registerkarte „Quorum“, Disk Q wählen.
-        - Dann „Datei“, „Verbindung öffnen“, „Dem Cluster Knoten hinzufügen“, NODE2, Kennwort wie im Plan.
+      - >-
+        Der Assistent zum Hinzufügen von Knoten meldet, warum er NODE2 nicht hinzufügen kann. Prüfen Sie, wo
+        das Quorum gespeichert ist und ob ein zweiter Knoten darauf zugreifen könnte.
+      - >-
+        Ein lokales Quorum unterstützt nur einen Knoten. Eine andere Ressource, die sich als Quorum eignet,
+        ist bereits online.
+      - - Wählen Sie in den Clustereigenschaften auf der Registerkarte „Quorum“ die Ressource Disk Q aus.
+        - >-
+          Wählen Sie „Datei“ > „Verbindung öffnen“ > „Dem Cluster Knoten hinzufügen“ und geben Sie NODE2 an.
+          Das Kennwort finden Sie unter „Namen und Adressen“.
   grown:
-    title: Der zweite Knoten könnte übernehmen
+    title: NODE2 für das Failover vorbereiten
     hints:
-      - NODE2 ist Mitglied. Wonach würde die Systemaufsicht auf ihm suchen?
-      - Die obere Leiste nennt, was fehlt. Jeder Knoten, der einen virtuellen Server besitzen darf, braucht es.
-      - Führen Sie Exchange-Setup auf NODE2 aus, mit dem Pfad von NODE1, und warten Sie, bis es fertig ist.
+      - NODE2 gehört jetzt zum Cluster. Was fehlt noch, damit die Systemaufsicht dort starten kann?
+      - >-
+        Die obere Leiste meldet weiterhin ein Risiko. Auf allen möglichen Besitzern des virtuellen Servers
+        muss dieselbe Software installiert sein.
+      - >-
+        Installieren Sie Exchange auf NODE2 unter demselben Pfad wie auf NODE1. Warten Sie, bis Setup
+        abgeschlossen ist.
   survive:
-    title: "{hit:node-lost|Der Knoten mit der Mail} ist ausgefallen, und die Benutzer haben wieder Mail"
+    title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
-      - Ist nichts mehr gefährdet, bleibt nichts zu tun. Lassen Sie die Zeit laufen.
-      - Beobachten Sie die Gruppe in der Clusterverwaltung des anderen Knotens.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Ist EVS1 auf NODE2 fehlgeschlagen, sehen Sie nach, ob Setup dort fertig ist und ob beide Knoten alle seine Ressourcen besitzen dürfen.
+      - >-
+        Wenn die obere Leiste kein Risiko meldet, müssen Sie nicht eingreifen. Warten Sie, bis der Knoten
+        ausfällt.
+      - >-
+        Öffnen Sie die Clusterverwaltung auf dem verbleibenden Knoten und beobachten Sie das Failover von
+        EVS1.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - >-
+          Falls EVS1 auf NODE2 nicht startet, prüfen Sie, ob Setup dort abgeschlossen ist und ob beide Knoten
+          mögliche Besitzer aller EVS1-Ressourcen sind.
 lessons:
-  - Der Assistent spart Klicks, keine Gedanken. Er kennt Adressen und Namen; was eine Anwendung vorher online braucht, weiß er nicht.
-  - Ein Cluster aus einem Knoten startet neu, was ausfällt. Ein Failover hat er nicht, und mit einem lokalen Quorum kann er keines bekommen.
-  - Ein Knoten, der beitritt, darf besitzen, was alle Knoten vor ihm besitzen dürfen. Was dann noch fehlt, ist nicht die Erlaubnis, sondern das Installierte.
+  - >-
+    Der Assistent für Clusteranwendungen erstellt IP-Adresse und Netzwerknamen, berücksichtigt aber nicht die
+    Voraussetzungen der Anwendung. Schalten Sie den Netzwerknamen online, bevor Sie die Systemaufsicht
+    erstellen.
+  - >-
+    Ein Einzelknotencluster kann fehlgeschlagene Ressourcen neu starten, bietet aber kein Failover. Solange er
+    ein lokales Quorum verwendet, können Sie keinen Knoten hinzufügen.
+  - >-
+    Ein neuer Knoten wird automatisch möglicher Besitzer jeder Ressource, die auf allen bisherigen Knoten
+    laufen darf. Die Anwendung müssen Sie dort jedoch selbst installieren.

@@ -1,60 +1,87 @@
-title: The wizard does it
-summary: A cluster of one node and a wizard that makes a virtual server in one go. Find out what it leaves to you, and give the node a partner.
+title: Use the Cluster Application Wizard
+summary: >-
+  Use the Cluster Application Wizard to create a virtual server on a single-node cluster, and then add a
+  second node.
 briefing:
   - >-
-    Thursday, one o'clock. NODE1 is a cluster of its own: somebody set it up to try Exchange and then wanted to keep it. NODE2 stands
-    beside it, cabled and running, and is a member of nothing.
+    Situation: It is 1:00 PM on Thursday. NODE1 was set up as a single-node cluster to evaluate Exchange and
+    is now going into production for 200 users. NODE2 is cabled and running but is not a cluster member.
   - >-
-    You need not make the virtual server part by part today. Cluster Administrator has a wizard that makes group, address and name at once
-    and can take a group with a disk for it. It makes no mailboxes, though, and it does not know what Exchange wants first.
+    Task: Create an Exchange Virtual Server by using the Cluster Application Wizard in Cluster Administrator.
+    The wizard creates the IP address and network name in either a new group or an existing disk group. When
+    users can access their mailboxes, add NODE2 and prepare it for failover.
   - >-
-    Two hundred people are waiting. When they have mail, think of the node: as long as it is alone, its next failure is theirs.
-    That failure comes about two hours after the first user.
+    Constraints: The wizard does not create mailboxes or handle Exchange prerequisites. The active node will
+    fail about two hours after the first user connects.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, node NODE1; password of the service account Heart-8eat" }
-  - { label: Virtual server, value: "EVS1, 10.1.0.31, mask 255.255.0.0, network Public" }
-  - { label: Its group, value: "Disk Group 2, which holds Disk S, becomes EVS1" }
-  - { label: Groups of Exchange, value: "First Administrative Group, First Routing Group" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, node NODE1; service account password Heart-8eat" }
+  - { label: Virtual server, value: "EVS1, 10.1.0.31, mask 255.255.0.0, Public network" }
+  - { label: Resource group, value: "Disk Group 2 (contains Disk S), to be renamed EVS1" }
+  - { label: Exchange groups, value: "First Administrative Group, First Routing Group" }
   - { label: Data directory, value: "S:\\Exchsrvr" }
-  - { label: Quorum now and later, value: "Local Quorum; Disk Q:" }
-  - { label: Second node, value: "NODE2, Exchange in C:\\Program Files\\Exchsrvr" }
+  - { label: Quorum resource, value: "Local Quorum (current), Disk Q: (planned)" }
+  - { label: Second node, value: "NODE2, Exchange path C:\\Program Files\\Exchsrvr" }
 objectives:
   mail:
-    title: The virtual server is online and the users have mail
+    title: Create EVS1 and bring it online
     steps:
-      name: EVS1 with address and name online
-      attendant: The System Attendant of EVS1 online
-      store: The Information Store online
+      name: Bring the IP address and network name online
+      attendant: Bring the System Attendant online
+      store: Bring the Information Store online
     hints:
-      - A wizard makes resources. Which of the four that you know from the hand-made server does it make, and which can only be made when others are online?
       - >-
-        File, “Configure Application”: a new virtual server in an existing resource group, so that Disk S is there already.
-        Say that you will create the resource of the application later. What the wizard has made is offline.
-      - - Choose Disk Group 2, name the group EVS1, name EVS1, address 10.1.0.31, no application now.
-        - Bring EVS1 online.
-        - "Then run the wizard again with the existing virtual server EVS1, or “New”, “Resource”: Microsoft Exchange System Attendant, dependent on the network name and Disk S, groups and directory of the plan."
-        - Bring EVS1 online.
+        The virtual server needs an IP address, a network name, a disk, and the System Attendant. Which of
+        these resources can you create only after its dependencies are online?
+      - >-
+        Select “File” > “Configure Application” and create a virtual server in the existing group that
+        contains Disk S. Choose to create the application resource later. The wizard leaves the new resources
+        offline.
+      - - >-
+          In the wizard, select Disk Group 2 and rename it EVS1. Enter the network name EVS1 and the IP
+          address 10.1.0.31. Do not create an application resource yet.
+        - Bring the EVS1 group online.
+        - >-
+          Run the wizard again for the existing virtual server EVS1, or select “New” > “Resource”. Create a
+          Microsoft Exchange System Attendant resource.
+        - >-
+          Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
+          Group, and use S:\Exchsrvr as the data directory.
+        - Bring the group online again to start the Exchange resources.
   two:
-    title: The cluster has two nodes
+    title: Add NODE2 to the cluster
     hints:
-      - Add Nodes says why it will not. Where is the quorum of this cluster, and who else could read it?
-      - A local quorum is for one node. Another resource of this cluster can be the quorum, and all that is needed is online.
-      - - Cluster properties, tab “Quorum”, choose Disk Q.
-        - Then “File”, “Open Connection”, “Add nodes to cluster”, NODE2, password of the plan.
+      - >-
+        The Add Nodes Wizard reports why it cannot add NODE2. Check where the quorum is stored and whether a
+        second node could access it.
+      - >-
+        A local quorum supports only one node. The cluster already has another online resource that can serve
+        as the quorum resource.
+      - - Open the cluster properties. On the “Quorum” tab, select Disk Q.
+        - >-
+          Select “File” > “Open Connection” > “Add nodes to cluster”. Add NODE2, using the password listed
+          under “Names and addresses”.
   grown:
-    title: The second node could take over
+    title: Prepare NODE2 for failover
     hints:
-      - NODE2 is a member. What would the System Attendant look for on it?
-      - The top bar says what is missing. It is the same for every node that may own a virtual server.
-      - Run Exchange Setup on NODE2, with the path that NODE1 has, and wait until it is done.
+      - NODE2 is now a cluster member. What else does it need to run the System Attendant?
+      - The top bar still reports a risk. Every possible owner of the virtual server needs the same software.
+      - Install Exchange on NODE2, using the same path as on NODE1. Wait for Setup to finish.
   survive:
-    title: "{hit:node-lost|The node with the mail} has failed and the users have mail again"
+    title: Survive the failure of {hit:node-lost|the active node}
     hints:
-      - If nothing is at risk, nothing has to be done. Let the time run.
-      - Watch the group in Cluster Administrator on the other node.
-      - - Set the pace to the next event.
-        - If EVS1 has failed on NODE2, look whether Setup has finished there and whether all its resources may be owned by both nodes.
+      - If the top bar reports no risks, no action is required. Wait for the node to fail.
+      - Open Cluster Administrator on the surviving node and watch EVS1 fail over.
+      - - Select “Next event” to skip ahead to the failure.
+        - >-
+          If EVS1 fails on NODE2, verify that Setup has finished there and that both nodes are possible owners
+          of every EVS1 resource.
 lessons:
-  - The wizard saves clicks, not thought. It knows addresses and names; what an application needs to be online first it does not know.
-  - A cluster of one node restarts what fails. It has no failover, and with a local quorum it cannot have one.
-  - A node that joins may own what all nodes before it may own. What is missing then is what is installed, not what is allowed.
+  - >-
+    The Cluster Application Wizard creates the IP address and network name, but it does not handle application
+    prerequisites. Bring the network name online before you create the System Attendant.
+  - >-
+    A single-node cluster can restart failed resources but cannot fail over. You cannot add a second node
+    while the cluster uses a local quorum.
+  - >-
+    A new node automatically becomes a possible owner of each resource that all existing nodes can own. You
+    must still install the application on the new node.

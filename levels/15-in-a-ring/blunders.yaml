@@ -1,11 +1,11 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Without a list chance decides, each time for each group (P-16).
+  # Without preferred owners, each failover target is selected at random (P-16).
   - id: trusts-to-chance
     leaveOut: [ring, mail-ring]
     expect: { outcome: lost }
 
-  # The ring is left open at one place: the mail goes where the dice fall, and so does nothing else.
+  # The preferred owners of PAYROLL are in the wrong order, so it fails over to NODE2 instead of NODE1.
   - id: all-prefer-node1
     leaveOut: [ring, mail-ring]
     insert:
@@ -17,12 +17,12 @@ blunders:
           - { do: { type: setGroupProperties, group: PAYROLL, preferredOwners: [NODE4, NODE2, NODE3, NODE1] } }
     expect: { outcome: lost, unmet: [closed] }
 
-  # The group runs on, so the dead node can wait (T-14).
+  # The failed node is not repaired (T-14).
   - id: leaves-the-gap
     leaveOut: [restore, again]
     expect: { outcome: lost, unmet: [again-four] }
 
-  # The list is tried out in office hours, all the way round the ring.
+  # EVS1 is moved around the entire ring during business hours.
   - id: tries-the-ring
     insert:
       - after: ring
@@ -33,7 +33,7 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 600 } }
 
-  # The store is restarted because nobody has done so for a while.
+  # The Information Store is restarted unnecessarily.
   - id: restarts-the-store
     insert:
       - after: ring

@@ -36,7 +36,7 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# Two feeds, two fabrics, two networks: the wiring is as it should be.
+# The cabling is correct: two power feeds, two Fibre Channel fabrics, and two networks.
 cables:
   - { kind: power, from: PDU-A/out1, to: NODE1/psu1 }
   - { kind: power, from: PDU-A/out2, to: NODE2/psu1 }
@@ -95,7 +95,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# One virtual server a node, and nothing says who takes over from whom (P-16).
+# Each node hosts one virtual server. No failover order is configured (P-16).
 past:
   presets: [four-windows-prepared, four-node-cluster, first-evs, plain-groups]
   lasts: 72h
@@ -134,7 +134,7 @@ faults:
     kind: power
     target: { kind: ownerOfEvs }
     delay: [180m, 210m]
-  # The last in the ring: who follows on NODE4 (T-6)?
+  # Tests whether the ring wraps around from NODE4 to NODE1 (T-6).
   - id: node-of-payroll
     kind: power
     target: { kind: ownerOfGroup, group: PAYROLL }

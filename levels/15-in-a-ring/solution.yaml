@@ -1,4 +1,5 @@
-# Each group prefers its own node, then the next one, and so round (T-6, P-13, P-14); who has fallen is switched on again each time.
+# List each group's preferred owners in ring order, starting with its current node (T-6, P-13, P-14). Repair
+# each failed node before the next failure.
 steps:
   - { name: mail-ring, do: { type: setGroupProperties, group: EVS1, preferredOwners: [NODE1, NODE2, NODE3, NODE4] } }
   - { name: ring, do: { type: setGroupProperties, group: STOCK, preferredOwners: [NODE2, NODE3, NODE4, NODE1] } }

@@ -1,80 +1,114 @@
-title: Im Ring
-summary: Vier Knoten, jeder mit einer Aufgabe. Sagen Sie jeder Gruppe, wer der Nächste ist, und sehen Sie, ob sich der Ring schließt.
+title: Failoverring konfigurieren
+summary: >-
+  Legen Sie in einem Cluster mit vier Knoten die bevorzugten Besitzer so fest, dass beim Failover jeweils der
+  nächste Knoten im Ring übernimmt.
 briefing:
   - >-
-    Dienstag, neun Uhr. Vier Knoten und keiner in Reserve: die Mail auf NODE1, das Lager auf NODE2, die Bestellungen auf NODE3, der
-    Lohn auf NODE4. Nur die Mail ist Exchange, also darf jeder Knoten von jedem übernehmen. Wer es tut, entscheidet heute der Zufall.
+    Situation: Es ist Dienstag, 9:00 Uhr. Alle vier Knoten sind aktiv: Auf NODE1 läuft Exchange, auf NODE2 die
+    Lagerverwaltung, auf NODE3 die Auftragsbearbeitung und auf NODE4 die Lohnabrechnung. Da es nur einen
+    virtuellen Exchange-Server gibt, kann jeder Knoten jede Gruppe übernehmen. Derzeit wählt der Cluster das
+    Failoverziel zufällig, was die Kapazitätsplanung erschwert.
   - >-
-    Wer Kapazität plant, mag keinen Zufall. Beschlossen ist, dass jeder Knoten den vor ihm vertritt: 2 vertritt 1, 3 vertritt 2, 4
-    vertritt 3, und 1 vertritt 4. Dem Cluster hat es niemand gesagt.
+    Aufgabe: Konfigurieren Sie einen Failoverring: von NODE1 zu NODE2, von NODE2 zu NODE3, von NODE3 zu NODE4
+    und von NODE4 zu NODE1.
   - >-
-    Drei Knoten fallen heute aus, mit Stunden dazwischen. Jedes Mal muss die Gruppe dort sein, wo der Plan sie will, ohne Ihr Zutun.
-    Und jedes Mal muss der Knoten zurück sein, bevor der nächste geht.
+    Vorgaben: Heute fallen im Abstand von Stunden drei Knoten aus. Die betroffene Gruppe muss jeweils
+    automatisch auf den vorgesehenen Knoten wechseln. Reparieren Sie jeden Knoten, bevor der nächste ausfällt.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
-  - { label: EVS1, value: "300 Menschen, NODE1, dann NODE2, NODE3, NODE4" }
-  - { label: STOCK (Lager), value: "NODE2, dann NODE3, NODE4, NODE1" }
-  - { label: ORDERS (Bestellungen), value: "NODE3, dann NODE4, NODE1, NODE2" }
-  - { label: PAYROLL (Lohn), value: "NODE4, dann NODE1, NODE2, NODE3" }
-  - { label: Netzteile, value: "PSU1 jedes Knotens in PDU-A, PSU2 in UPS-A, Ausgang mit der Nummer des Knotens" }
+  - { label: EVS1 (300 Benutzer), value: "Reihenfolge: NODE1, NODE2, NODE3, NODE4" }
+  - { label: STOCK (Lager), value: "Reihenfolge: NODE2, NODE3, NODE4, NODE1" }
+  - { label: ORDERS (Aufträge), value: "Reihenfolge: NODE3, NODE4, NODE1, NODE2" }
+  - { label: PAYROLL (Lohn), value: "Reihenfolge: NODE4, NODE1, NODE2, NODE3" }
+  - { label: Stromanschlüsse, value: "PSU1 an PDU-A, PSU2 an UPS-A (Ausgangsnummer entspricht Knotennummer)" }
 objectives:
   stock:
-    title: "{hit:node-of-stock|Der Knoten mit dem Lager} ist ausgefallen"
+    title: Knotenausfall überstehen ({hit:node-of-stock|Besitzer von STOCK})
     hints:
-      - Wohin ginge jede Gruppe, wenn ihr Knoten jetzt ausfiele? Hat der Cluster eine Liste, nach der er geht?
-      - Eine Gruppe hat bevorzugte Besitzer. Sie sind eine Reihenfolge; ein Knoten, der nicht auf der Liste steht, kommt nach denen, die darauf stehen.
-      - - Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe, „Allgemein“, „Ändern“, und tragen Sie ihre Besitzer in der Reihenfolge des Plans ein.
-        - Stellen Sie dann das Tempo auf das nächste Ereignis.
+      - Prüfen Sie, ob für jede Gruppe eine Failoverreihenfolge festgelegt ist.
+      - >-
+        Die Liste der bevorzugten Besitzer bestimmt die Failoverreihenfolge einer Gruppe. Nicht aufgeführte
+        Knoten werden am Ende eingereiht.
+      - - >-
+          Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe und wählen Sie „Allgemein“ >
+          „Ändern“. Tragen Sie die bevorzugten Besitzer in der unter „Namen und Adressen“ angegebenen
+          Reihenfolge ein.
+        - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
   stock-next:
-    title: Das Lager ist auf NODE3
+    title: STOCK auf NODE3 betreiben
     hints:
-      - Der Cluster geht die Liste hinunter, von dem Knoten aus, auf dem die Gruppe war.
-      - Sehen Sie nach dem Besitzer von STOCK und nach der Liste seiner bevorzugten Besitzer.
-      - - War die Liste leer, hat der Zufall entschieden.
-        - Verschieben Sie STOCK von Hand auf NODE3, und füllen Sie die Listen der anderen vor dem nächsten Ausfall aus.
+      - >-
+        Der Cluster wählt den Knoten, der in der Liste der bevorzugten Besitzer auf den ausgefallenen Knoten
+        folgt.
+      - Prüfen Sie den aktuellen und die bevorzugten Besitzer der Gruppe STOCK.
+      - - >-
+          Falls STOCK keine bevorzugten Besitzer hatte, wurde der Zielknoten zufällig gewählt. Verschieben Sie
+          die Gruppe manuell auf NODE3.
+        - Legen Sie vor dem nächsten Ausfall die bevorzugten Besitzer der übrigen Gruppen fest.
   again-four:
-    title: Alle vier Knoten sind wieder Mitglieder
+    title: Ersten ausgefallenen Knoten reparieren
     hints:
-      - Welcher Knoten ist im Rack dunkel?
-      - Der ausgefallene Knoten hat die Stecker beider Netzteile verloren, und niemand drückt seinen Netzschalter.
-      - - Stecken Sie PSU1 von {hit:node-of-stock|dem dunklen Knoten} in PDU-A und PSU2 in UPS-A, wie es im Plan steht; drücken Sie seinen Netzschalter.
-        - Er tritt von selbst bei.
-        - STOCK kann auf NODE3 bleiben.
+      - Suchen Sie im Rack den Knoten, dessen LEDs nicht leuchten.
+      - >-
+        Am ausgefallenen Knoten sind beide Stromkabel abgezogen. Nach dem Anschließen müssen Sie den Server
+        einschalten.
+      - - >-
+          Verbinden Sie {hit:node-of-stock|den ausgefallenen Knoten} über PSU1 mit PDU-A und über PSU2 mit
+          UPS-A. Verwenden Sie die Ausgänge mit der Nummer des Knotens. Drücken Sie dann den Netzschalter.
+        - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
+        - Die Gruppe STOCK kann auf NODE3 bleiben.
   mail:
-    title: "{hit:node-of-mail|Der Knoten mit der Mail} ist ausgefallen, und die Benutzer haben wieder Mail"
+    title: Knotenausfall überstehen ({hit:node-of-mail|Besitzer von EVS1})
     hints:
-      - NODE2 trägt jetzt nichts. Weiß EVS1, dass er der Nächste ist?
-      - Beobachten Sie, wohin EVS1 geht und wie lange seine Benutzer warten.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - EVS1 startet auf jedem Knoten; auf welchem, sagt die Liste.
+      - NODE2 ist jetzt frei. Prüfen Sie, ob er bei den bevorzugten Besitzern von EVS1 auf NODE1 folgt.
+      - Beobachten Sie, welcher Knoten EVS1 übernimmt und wie lange der Ausfall dauert.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - >-
+          Warten Sie, bis EVS1 online ist. Die Gruppe kann auf jedem Knoten laufen. Das Ziel ergibt sich aus
+          der Liste der bevorzugten Besitzer.
   mail-next:
-    title: Die Mail ist auf NODE2
+    title: EVS1 auf NODE2 betreiben
     hints:
-      - Der nächste unter NODE1 in der Liste von EVS1 ist der Knoten, der gemeint war.
-      - Sehen Sie nach dem Besitzer von EVS1 und nach seinen bevorzugten Besitzern.
-      - - Ist EVS1 woanders, nimmt ein Verschieben auf NODE2 dreihundert Menschen noch einmal die Mail.
-        - So viel kostet die fehlende Liste.
+      - EVS1 wechselt auf den Knoten, der in der Liste der bevorzugten Besitzer auf NODE1 folgt.
+      - Prüfen Sie den aktuellen und die bevorzugten Besitzer der Gruppe EVS1.
+      - >-
+        Falls EVS1 auf einem anderen Knoten läuft, verschieben Sie die Gruppe auf NODE2. Dadurch entsteht für
+        300 Benutzer ein weiterer Ausfall, der mit den richtigen bevorzugten Besitzern vermeidbar gewesen
+        wäre.
   again-whole:
-    title: Alle vier Knoten sind wieder Mitglieder
+    title: Zweiten ausgefallenen Knoten reparieren
     hints:
-      - Wer ausgefallen ist, vertritt selbst jemanden.
-      - NODE1 kommt nach NODE4. Er muss da sein, bevor NODE4 geht.
-      - - Stecken Sie PSU1 von {hit:node-of-mail|dem dunklen Knoten} in PDU-A und PSU2 in UPS-A, wie es im Plan steht; drücken Sie seinen Netzschalter.
-        - Lassen Sie EVS1 auf NODE2.
+      - In einem Ring ist jeder Knoten das Failoverziel eines anderen Knotens.
+      - NODE1 ist das Failoverziel von NODE4 und muss daher vor dessen Ausfall wieder laufen.
+      - - >-
+          Verbinden Sie {hit:node-of-mail|den ausgefallenen Knoten} über PSU1 mit PDU-A und über PSU2 mit
+          UPS-A. Verwenden Sie die Ausgänge mit der Nummer des Knotens. Drücken Sie dann den Netzschalter.
+        - Belassen Sie EVS1 auf NODE2.
   payroll:
-    title: "{hit:node-of-payroll|Der Knoten mit dem Lohn} ist ausgefallen"
+    title: Knotenausfall überstehen ({hit:node-of-payroll|Besitzer von PAYROLL})
     hints:
-      - Wer kommt nach dem letzten?
-      - Die Liste von PAYROLL beginnt mit NODE4 und geht herum.
-      - Stellen Sie das Tempo auf das nächste Ereignis.
+      - Welcher Knoten folgt im Ring auf NODE4?
+      - Die Liste der bevorzugten Besitzer von PAYROLL sollte mit NODE4 beginnen, gefolgt von NODE1.
+      - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
   closed:
-    title: Der Lohn ist auf NODE1
+    title: PAYROLL auf NODE1 betreiben
     hints:
-      - Ein Ring hat kein Ende. Eine Liste, in der NODE1 nicht an zweiter Stelle steht, hat eines.
-      - Sehen Sie nach dem Besitzer von PAYROLL und nach seinen bevorzugten Besitzern.
-      - Ist PAYROLL woanders, verschieben Sie ihn von Hand auf NODE1.
+      - >-
+        Der Ring ist nur geschlossen, wenn bei den bevorzugten Besitzern von PAYROLL auf NODE4 der Knoten
+        NODE1 folgt.
+      - Prüfen Sie den aktuellen und die bevorzugten Besitzer der Gruppe PAYROLL.
+      - Falls PAYROLL auf einem anderen Knoten läuft, verschieben Sie die Gruppe manuell auf NODE1.
 lessons:
-  - Bevorzugte Besitzer sind eine Reihenfolge von Knoten, die zu Hause beginnt. Nach einem Ausfall geht der Cluster von dort hinunter, wo die Gruppe war, nicht hinauf an den Anfang.
-  - Ein Knoten, der auf keiner Liste steht, kann trotzdem gewählt werden. Nur mögliche Besitzer halten eine Gruppe fern.
-  - Im Ring ist ein Ausfall leicht zu planen. Beim zweiten ohne Reparatur trägt ein Knoten drei Gruppen.
-  - Ohne Liste verteilt der Cluster die Gruppen eines toten Knotens nach Zufall. Auch das ist ein Plan, wenn man ihn so meint.
+  - >-
+    Tragen Sie die bevorzugten Besitzer in der Failoverreihenfolge ein, beginnend mit dem regulären Knoten der
+    Gruppe. Nach einem Ausfall wählt der Cluster den nächsten Knoten in der Liste, statt wieder oben zu
+    beginnen.
+  - >-
+    Auch ein Knoten, der kein bevorzugter Besitzer ist, kann eine Gruppe übernehmen. Um einen Knoten
+    auszuschließen, entfernen Sie ihn aus der Liste der möglichen Besitzer.
+  - >-
+    In einem Failoverring lässt sich die Kapazität für einen einzelnen Ausfall leicht planen. Fällt vor der
+    Reparatur ein zweiter Knoten aus, muss ein Knoten unter Umständen drei Gruppen ausführen.
+  - >-
+    Ohne bevorzugte Besitzer verteilt der Cluster die Gruppen eines ausgefallenen Knotens zufällig. Bewusst
+    eingesetzt ist auch das eine sinnvolle Failoverstrategie.

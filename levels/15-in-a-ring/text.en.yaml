@@ -1,80 +1,106 @@
-title: In a ring
-summary: Four nodes, each with one thing to do. Tell every group who comes next, and see whether the ring closes.
+title: Configure a failover ring
+summary: >-
+  Set the preferred owners in a four-node cluster so that each group fails over to the next node in a ring.
 briefing:
   - >-
-    Tuesday, nine o'clock. Four nodes and no spare one: the mail on NODE1, the stock on NODE2, the orders on NODE3, the payroll on
-    NODE4. Only the mail is Exchange, so each node may take over from any other. Today chance decides which one does.
+    Situation: It is 9:00 AM on Tuesday. All four nodes are active: NODE1 runs Exchange, NODE2 runs inventory,
+    NODE3 runs order processing, and NODE4 runs payroll. Because there is only one Exchange Virtual Server,
+    any node can take over any group. The cluster currently selects failover targets at random, which makes
+    capacity planning difficult.
   - >-
-    Whoever plans capacity does not like chance. The decision is that each node covers the one before it: 2 covers 1, 3 covers 2, 4
-    covers 3, and 1 covers 4. Nobody has told the cluster.
+    Task: Configure the groups to fail over in a ring: from NODE1 to NODE2, from NODE2 to NODE3, from NODE3 to
+    NODE4, and from NODE4 to NODE1.
   - >-
-    Three nodes will fail today, hours apart. Each time the group has to be where the plan says, without your hand. And each
-    time the node has to be back before the next one goes.
+    Constraints: Three nodes will fail today, hours apart. Each affected group must fail over to its
+    designated node automatically. Repair each failed node before the next one fails.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
-  - { label: EVS1, value: "300 people, NODE1, then NODE2, NODE3, NODE4" }
-  - { label: STOCK, value: "NODE2, then NODE3, NODE4, NODE1" }
-  - { label: ORDERS, value: "NODE3, then NODE4, NODE1, NODE2" }
-  - { label: PAYROLL, value: "NODE4, then NODE1, NODE2, NODE3" }
-  - { label: Supplies, value: "PSU1 of each node into PDU-A, PSU2 into UPS-A, outlet with the number of the node" }
+  - { label: EVS1 (300 users), value: "Node order: NODE1, NODE2, NODE3, NODE4" }
+  - { label: STOCK (inventory), value: "Node order: NODE2, NODE3, NODE4, NODE1" }
+  - { label: ORDERS, value: "Node order: NODE3, NODE4, NODE1, NODE2" }
+  - { label: PAYROLL, value: "Node order: NODE4, NODE1, NODE2, NODE3" }
+  - { label: Power connections, value: "PSU1 to PDU-A, PSU2 to UPS-A (outlet numbers match node numbers)" }
 objectives:
   stock:
-    title: "{hit:node-of-stock|The node with the stock} has failed"
+    title: Survive the failure of {hit:node-of-stock|the node that hosts STOCK}
     hints:
-      - Where would each group go if its node died now? Does the cluster have a list to go by?
-      - A group has preferred owners. They are an order; a node that is not on the list comes after those that are.
-      - - In Cluster Administrator open the properties of each group, “General”, “Modify”, and enter its owners in the order of the plan.
-        - Then set the pace to the next event.
+      - Check whether a failover order is configured for each group.
+      - >-
+        A group's preferred owners list defines its failover order. Nodes that are not on the list rank below
+        those that are.
+      - - >-
+          In Cluster Administrator, open each group's properties. On the “General” tab, select “Modify” and
+          add the preferred owners in the order shown under “Names and addresses”.
+        - Select “Next event” to skip ahead to the failure.
   stock-next:
-    title: The stock is on NODE3
+    title: Make sure that STOCK runs on NODE3
     hints:
-      - The cluster goes down the list from the node on which the group was.
-      - Look at the owner of STOCK, and at its list of preferred owners.
-      - - If the list was empty, chance has decided.
-        - Move STOCK to NODE3 by hand, and fill in the lists of the others before the next failure.
+      - The cluster selects the node that follows the failed node in the group's preferred owners list.
+      - Check the STOCK group's current owner and preferred owners.
+      - - >-
+          If STOCK had no preferred owners, the cluster selected a node at random. Move the group to NODE3
+          manually.
+        - Set the preferred owners for the other groups before the next failure.
   again-four:
-    title: All four nodes are members again
+    title: Repair the first failed node
     hints:
-      - Which node is dark in the rack?
-      - The failed node has lost the plugs of both supplies, and nobody presses its button.
-      - - Plug PSU1 of {hit:node-of-stock|the dark node} into PDU-A and PSU2 into UPS-A, where the plan says; press its power button.
-        - It joins by itself.
-        - STOCK may stay on NODE3.
+      - In the rack, look for the node whose LEDs are off.
+      - >-
+        Both power cables on the failed node are unplugged. After you reconnect them, you must turn on the
+        server.
+      - - >-
+          On {hit:node-of-stock|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A, using the outlets
+          that match the node number. Then press the power button.
+        - Wait for Windows to start. The node rejoins the cluster automatically.
+        - You can leave STOCK on NODE3.
   mail:
-    title: "{hit:node-of-mail|The node with the mail} has failed and the users have mail again"
+    title: Survive the failure of {hit:node-of-mail|the node that hosts EVS1}
     hints:
-      - NODE2 carries nothing now. Does EVS1 know that it comes next?
-      - Watch where EVS1 goes and how long its users wait.
-      - - Set the pace to the next event.
-        - Whatever node takes it, EVS1 starts there; on which one depends on the list.
+      - NODE2 is now idle. Verify that it follows NODE1 in the preferred owners list for EVS1.
+      - Note which node takes over EVS1 and how long the outage lasts.
+      - - Select “Next event” to skip ahead to the failure.
+        - >-
+          Wait for EVS1 to come online. It can run on any node, and its preferred owners list determines which
+          one is used.
   mail-next:
-    title: The mail is on NODE2
+    title: Make sure that EVS1 runs on NODE2
     hints:
-      - Next below NODE1 in the list of EVS1 is the node that was meant.
-      - Look at the owner of EVS1 and at its preferred owners.
-      - - If EVS1 is somewhere else, moving it to NODE2 takes the mail away from three hundred people once more.
-        - That is what the missing list costs.
+      - EVS1 fails over to the node that follows NODE1 in its preferred owners list.
+      - Check the EVS1 group's current owner and preferred owners.
+      - >-
+        If EVS1 is on a different node, move it to NODE2. The move causes a second outage for 300 users, which
+        a correct preferred owners list would have prevented.
   again-whole:
-    title: All four nodes are members again
+    title: Repair the second failed node
     hints:
-      - Whoever failed is the cover of somebody else.
-      - NODE1 is next after NODE4. It must be there before NODE4 goes.
-      - - Plug PSU1 of {hit:node-of-mail|the dark node} into PDU-A and PSU2 into UPS-A, where the plan says; press its power button.
+      - In a ring, every node is the failover target for another node.
+      - NODE1 is the failover target for NODE4, so it must be running before NODE4 fails.
+      - - >-
+          On {hit:node-of-mail|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A, using the outlets
+          that match the node number. Then press the power button.
         - Leave EVS1 on NODE2.
   payroll:
-    title: "{hit:node-of-payroll|The node with the payroll} has failed"
+    title: Survive the failure of {hit:node-of-payroll|the node that hosts PAYROLL}
     hints:
-      - Who comes after the last one?
-      - The list of PAYROLL begins with NODE4 and goes round.
-      - Set the pace to the next event.
+      - Which node follows NODE4 in the ring?
+      - The preferred owners list for PAYROLL should start with NODE4, followed by NODE1.
+      - Select “Next event” to skip ahead to the failure.
   closed:
-    title: The payroll is on NODE1
+    title: Make sure that PAYROLL runs on NODE1
     hints:
-      - A ring has no end. A list without NODE1 in the second place has one.
-      - Look at the owner of PAYROLL and at its preferred owners.
-      - If PAYROLL is somewhere else, move it to NODE1 by hand.
+      - The ring is complete only if NODE1 follows NODE4 in the preferred owners list for PAYROLL.
+      - Check the PAYROLL group's current owner and preferred owners.
+      - If PAYROLL is on a different node, move it to NODE1 manually.
 lessons:
-  - Preferred owners are an order of nodes, beginning with the home. After a failure the cluster goes down from where the group was, not up to the top.
-  - A node that is on no list may still be chosen. Only possible owners keep a group away.
-  - In a ring one failure is easy to plan for. At the second one without a repair, one node carries three.
-  - Without a list the cluster spreads the groups of a dead node by chance. That is a plan as well, if it is meant.
+  - >-
+    List a group's preferred owners in failover order, starting with the node that normally hosts the group.
+    After a failure, the cluster selects the next node in the list instead of starting again at the top.
+  - >-
+    A group can fail over to a node that is not a preferred owner. To exclude a node, remove it from the
+    possible owners list.
+  - >-
+    A failover ring makes it easy to plan capacity for a single failure. If a second node fails before the
+    first is repaired, one node might have to host three groups.
+  - >-
+    Without preferred owners, the cluster distributes a failed node's groups at random. Random failover is a
+    valid design if you choose it deliberately.

@@ -1,11 +1,11 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Nobody says who may own what: the mail is tried where its disk is not, and the top bar has said so all along.
+  # Possible owners are not restricted, so an EVS can fail over to a node that cannot access its disk.
   - id: lets-them-roam
     leaveOut: [owners]
     expect: { outcome: lost, unmet: [pairs, first] }
 
-  # A list of preferred owners is an order, never a fence (P-13).
+  # Preferred owners set the failover order but do not exclude nodes (P-13).
   - id: prefers-only
     leaveOut: [owners]
     insert:
@@ -15,7 +15,7 @@ blunders:
           - { do: { type: setGroupProperties, group: EVS2, preferredOwners: [NODE3, NODE4] } }
     expect: { outcome: lost, unmet: [pairs] }
 
-  # The fence is built too narrow: one node is no pair (E-66, P-22).
+  # Disk S has only one possible owner, so EVS1 cannot fail over (E-66, P-22).
   - id: one-owner-only
     insert:
       - after: owners
@@ -23,12 +23,12 @@ blunders:
           - { do: { type: setResourceProperties, resource: "Disk S:", possibleOwners: [NODE1] } }
     expect: { outcome: lost, unmet: [first] }
 
-  # Half a pair works, so the other half can wait (T-11).
+  # The failed nodes are not repaired (T-11).
   - id: leaves-half-a-pair
     leaveOut: [restore, again]
     expect: { outcome: lost, unmet: [pair-again, partner] }
 
-  # "Let us see whether it works", with both pairs, there and home. Once is good practice.
+  # Testing each EVS with one round trip is good practice and does not affect the medal.
   - id: tries-the-pairs
     insert:
       - after: owners
@@ -39,7 +39,7 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS2, to: NODE3 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 1200 } }
 
-  # The one group is tried twice over.
+  # EVS2 is tested twice. The second round trip affects the medal.
   - id: tries-one-pair
     insert:
       - after: owners
@@ -50,7 +50,7 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS2, to: NODE3 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 1000 } }
 
-  # "Just for a moment": the group is taken offline in office hours, and then somebody has a question.
+  # The group is left offline for several minutes during business hours.
   - id: takes-it-offline
     insert:
       - after: owners

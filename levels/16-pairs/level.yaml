@@ -38,7 +38,7 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# Each pair has an array of its own: two ways to it, and none to the other one.
+# Each node has two paths to its pair's array and none to the other array.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -94,7 +94,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# A majority node set, since no disk is seen by all four (T-3); two arrays, and virtual servers that may go anywhere (T-4 not yet).
+# The cluster uses a majority node set because no disk is shared by all four nodes (T-3). Failover pairs (T-4)
+# are not configured yet.
 past:
   presets: [four-addresses, pairs-cluster, first-evs, second-pair-evs]
   lasts: 72h
@@ -127,7 +128,7 @@ faults:
     kind: hang
     target: { kind: ownerOfGroup, group: EVS2 }
     delay: [180m, 210m]
-  # The half of the pair that is left, wherever EVS1 is by then (T-11).
+  # Targets whichever node in the first pair owns EVS1 at the time (T-11).
   - id: partner
     kind: power
     target: { kind: ownerOfGroup, group: EVS1 }

@@ -1,4 +1,4 @@
-# Each virtual server belongs to a pair: its disk may be owned by those two only, and with it the whole group (T-4, P-20).
+# Limit each disk's possible owners to one pair, which restricts its entire group (T-4, P-20).
 steps:
   - { name: owners, do: { type: setResourceProperties, resource: "Disk S:", possibleOwners: [NODE1, NODE2] } }
   - { name: owners, do: { type: setResourceProperties, resource: "Disk T:", possibleOwners: [NODE1, NODE2] } }

@@ -1,66 +1,92 @@
-title: Paare
-summary: Zwei Knotenpaare, für jedes ein Speichersystem, und ein Cluster über alle vier. Halten Sie jeden virtuellen Server dort, wo seine Datenträger sind.
+title: Failoverpaare konfigurieren
+summary: >-
+  In einem Cluster mit vier Knoten hat jedes Knotenpaar ein eigenes Speichersystem. Beschränken Sie jeden
+  virtuellen Server auf die Knoten, die auf seine Datenträger zugreifen können.
 briefing:
   - >-
-    Donnerstag, neun Uhr. Aus zwei Clustern wurde einer, weil jemandem vier Knoten gefielen. Die Datenträger sind geblieben, wo sie waren: NODE1
-    und NODE2 sehen ARRAY1, NODE3 und NODE4 sehen ARRAY2, und niemand sieht beide. Die Knoten stimmen ab, also muss kein Datenträger für alle da sein.
+    Situation: Es ist Donnerstag, 9:00 Uhr. Zwei Cluster wurden zu einem Hauptknotensatz mit vier Knoten
+    zusammengelegt, der keinen gemeinsamen Quorumdatenträger benötigt. NODE1 und NODE2 erreichen nur ARRAY1,
+    NODE3 und NODE4 nur ARRAY2. Dennoch darf jeder Knoten jeden Datenträger besitzen. Beim Failover kann eine
+    Gruppe daher auf einen Knoten wechseln, der keinen Zugriff auf ihre Daten hat. Die obere Leiste meldet
+    dieses Risiko als fehlenden Speicherpfad.
+  - "Aufgabe: Beschränken Sie jede Gruppe auf das Knotenpaar, das auf ihre Datenträger zugreifen kann."
   - >-
-    Der Cluster glaubt, dass jeder Knoten alles besitzen darf. Er wählt einen, versucht es dort und lernt auf die harte Art, dass der
-    Datenträger nicht zu finden ist. Die obere Leiste sagt es seit der Zusammenlegung; sie zählt einen fehlenden Pfad für jeden Knoten, der einen Datenträger besitzen darf.
-  - >-
-    Geben Sie jedem virtuellen Server sein Paar. Dann fällt von jedem ein Knoten aus, und am Ende die andere Hälfte des ersten. Ein
-    Paar ist etwas wert, solange es zwei sind.
+    Vorgaben: Zunächst fällt in jedem Paar ein Knoten aus, danach der andere Knoten des ersten Paars. Stellen
+    Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Hauptknotensatz; Knoten NODE1 bis NODE4" }
-  - { label: Erstes Paar, value: "NODE1 und NODE2: EVS1 (300 Menschen, Disk S), MSDTC (Disk T)" }
-  - { label: Zweites Paar, value: "NODE3 und NODE4: EVS2 (250 Menschen, Disk U)" }
-  - { label: Netzteile von NODE1, value: "PSU1 in PDU-A, OUT1; PSU2 in UPS-A, OUT3" }
-  - { label: Netzteile von NODE2, value: "PSU1 in PDU-A, OUT2; PSU2 in UPS-A, OUT4" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Hauptknotensatz, Knoten NODE1 bis NODE4" }
+  - { label: Erstes Paar, value: "NODE1 und NODE2: EVS1 (300 Benutzer, Disk S), MSDTC (Disk T)" }
+  - { label: Zweites Paar, value: "NODE3 und NODE4: EVS2 (250 Benutzer, Disk U)" }
+  - { label: Netzteile von NODE1, value: "PSU1 an PDU-A (OUT1), PSU2 an UPS-A (OUT3)" }
+  - { label: Netzteile von NODE2, value: "PSU1 an PDU-A (OUT2), PSU2 an UPS-A (OUT4)" }
 objectives:
   pairs:
-    title: Nichts ist gefährdet
+    title: Gruppen auf ihr Failoverpaar beschränken
     hints:
-      - Die Verkabelung ist, wie sie sein soll. Für welche Knoten vermisst die obere Leiste einen Pfad, und zu welchem Datenträger?
-      - „Bevorzugte Besitzer“ sind nur eine Reihenfolge. Welche Liste hält eine Gruppe von einem Knoten ganz fern?
-      - - Öffnen Sie in der Clusterverwaltung die Eigenschaften von Disk S, „Allgemein“, „Mögliche Besitzer“, „Ändern“, und lassen Sie NODE1 und NODE2 stehen.
-        - Ebenso bei Disk T; bei Disk U bleiben NODE3 und NODE4.
-        - Eine Ressource der Gruppe genügt.
+      - >-
+        Die Verkabelung ist korrekt, dennoch meldet die obere Leiste einen fehlenden Speicherpfad. Welche
+        Knoten dürfen einen Datenträger besitzen, auf den sie nicht zugreifen können?
+      - >-
+        Die Liste „Bevorzugte Besitzer“ legt nur die Failoverreihenfolge fest. Mit welcher Liste können Sie
+        einen Knoten ausschließen?
+      - - >-
+          Öffnen Sie in der Clusterverwaltung die Eigenschaften von Disk S und wählen Sie „Allgemein“ >
+          „Ändern“. Beschränken Sie die Liste „Mögliche Besitzer“ auf NODE1 und NODE2.
+        - Wiederholen Sie den vorherigen Schritt für Disk T.
+        - >-
+          Beschränken Sie die möglichen Besitzer von Disk U auf NODE3 und NODE4. Es genügt, pro Gruppe eine
+          Ressource zu ändern.
   first:
-    title: NODE1 ist ausgefallen, und alle Benutzer haben Mail
+    title: Ausfall von NODE1 überstehen
     hints:
-      - EVS1 hat noch einen Ort, an den er gehen kann. Das genügt.
-      - Beobachten Sie EVS1 in der Clusterverwaltung. Auf NODE3 und NODE4 darf er es gar nicht erst versuchen.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Ist EVS1 auf einem Knoten ohne seinen Datenträger fehlgeschlagen, setzen Sie die möglichen Besitzer, verschieben Sie ihn auf NODE2 und schalten Sie ihn online.
+      - Wenn NODE1 ausfällt, kann nur NODE2 die Gruppe EVS1 übernehmen.
+      - Beobachten Sie EVS1 in der Clusterverwaltung. Auf NODE3 und NODE4 sollte kein Startversuch erfolgen.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - >-
+          Falls EVS1 auf einem Knoten ohne Zugriff auf Disk S fehlgeschlagen ist, korrigieren Sie die
+          möglichen Besitzer. Verschieben Sie die Gruppe dann auf NODE2 und schalten Sie sie online.
   pair-again:
-    title: Das erste Paar ist wieder zu zweit
+    title: Redundanz im ersten Paar wiederherstellen
     hints:
-      - Was geschieht mit EVS1, wenn jetzt NODE2 ausfällt?
-      - NODE1 hat die Stecker beider Netzteile verloren. Wohin sie gehören, steht im Plan.
-      - - Stecken Sie PSU1 von NODE1 in PDU-A, OUT1, und PSU2 in UPS-A, OUT3; drücken Sie seinen Netzschalter.
-        - Lassen Sie EVS1 auf NODE2.
+      - Was würde mit EVS1 geschehen, wenn jetzt NODE2 ausfiele?
+      - >-
+        An NODE1 sind beide Stromkabel abgezogen. Die vorgesehenen Ausgänge finden Sie unter „Namen und
+        Adressen“.
+      - - >-
+          Verbinden Sie an NODE1 das Netzteil PSU1 mit PDU-A (OUT1) und PSU2 mit UPS-A (OUT3). Drücken Sie
+          dann den Netzschalter.
+        - Belassen Sie EVS1 auf NODE2.
   other:
-    title: Ein Knoten des zweiten Paars ist eingefroren, und alle Benutzer haben Mail
+    title: Knotenausfall im zweiten Paar überstehen
     hints:
-      - Das andere Paar ist ein eigener Cluster, nur nicht dem Namen nach.
-      - Beobachten Sie, wohin EVS2 geht und was mit EVS1 nicht geschieht.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Gehört Disk U NODE3 und NODE4, ist nichts zu tun.
+      - Innerhalb eines Paars läuft das Failover wie in einem Cluster mit zwei Knoten ab.
+      - Prüfen Sie, welcher Knoten EVS2 übernimmt und ob EVS1 ungestört weiterläuft.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - Wenn nur NODE3 und NODE4 mögliche Besitzer von Disk U sind, müssen Sie nicht eingreifen.
   both-again:
-    title: Beide Paare sind wieder zu zweit
+    title: Redundanz im zweiten Paar wiederherstellen
     hints:
-      - Ein Server ist an, hört niemanden und ist Mitglied von nichts.
-      - Ein eingefrorenes Windows fährt nicht herunter, wenn man es darum bittet.
-      - - Halten Sie den Netzschalter des eingefrorenen Knotens, bis er aus ist, warten Sie kurz und drücken Sie ihn.
-        - Er tritt von selbst bei.
+      - Ein Server ist noch eingeschaltet, antwortet den anderen Knoten aber nicht mehr.
+      - Wenn Windows nicht mehr reagiert, lässt es sich nicht regulär herunterfahren.
+      - - >-
+          Halten Sie den Netzschalter gedrückt, bis sich der betroffene Knoten ausschaltet. Warten Sie einige
+          Sekunden und drücken Sie den Schalter erneut.
+        - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
   partner:
-    title: Die andere Hälfte des ersten Paars ist ausgefallen, und alle Benutzer haben Mail
+    title: Weiteren Ausfall im ersten Paar überstehen
     hints:
-      - Drei Knoten sind noch da, und nur einer davon zählt für EVS1.
-      - Es ist der Knoten, den Sie zuerst repariert haben.
-      - - Sind beide Knoten eines Paars aus, hilft keine Einstellung.
-        - Stecken Sie einen wieder ein und schalten Sie ihn an.
+      - Nach diesem Ausfall kann nur einer der drei verbleibenden Knoten EVS1 übernehmen.
+      - EVS1 wechselt auf den Knoten, den Sie zuerst repariert haben.
+      - >-
+        Wenn beide Knoten des ersten Paars ausgefallen sind, kann EVS1 nicht laufen. Schließen Sie einen der
+        beiden wieder an die Stromversorgung an und schalten Sie ihn ein.
 lessons:
-  - Mögliche Besitzer sind ein Zaun, bevorzugte Besitzer eine Reihenfolge. Ein Paar macht man mit dem Zaun.
-  - Die möglichen Besitzer einer Gruppe sind die, die alle ihre Ressourcen gemeinsam haben. Ein eingezäunter Datenträger zäunt die ganze Gruppe ein.
-  - Bei Paaren weiß jeder, wohin alles geht und wie viel dort Platz haben muss. Dafür nützen zwei freie Knoten nebenan einem Paar nichts, das seine beiden verloren hat.
+  - >-
+    Mögliche Besitzer legen fest, wo eine Gruppe laufen darf. Bevorzugte Besitzer bestimmen nur die
+    Reihenfolge. Definieren Sie Failoverpaare daher über die möglichen Besitzer.
+  - >-
+    Eine Gruppe läuft nur auf Knoten, die mögliche Besitzer aller ihrer Ressourcen sind. Die Einschränkung für
+    einen Datenträger gilt daher für die gesamte Gruppe.
+  - >-
+    Mit Failoverpaaren sind Zielknoten und Kapazitätsbedarf planbar. Fallen jedoch beide Knoten eines Paars
+    aus, können selbst freie Knoten eines anderen Paars nicht übernehmen.

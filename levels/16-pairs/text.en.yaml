@@ -1,66 +1,87 @@
-title: Pairs
-summary: Two pairs of nodes, an array for each, one cluster over all four. Keep every virtual server where its disks are.
+title: Configure failover pairs
+summary: >-
+  Each pair of nodes in a four-node cluster has its own storage array. Restrict each virtual server to the
+  nodes that can access its disks.
 briefing:
   - >-
-    Thursday, nine o'clock. Two clusters have become one, because somebody liked the idea of four nodes. The disks did not move: NODE1
-    and NODE2 see ARRAY1, NODE3 and NODE4 see ARRAY2, and nobody sees both. The nodes vote, so no disk has to be seen by all.
+    Situation: It is 9:00 AM on Thursday. Two clusters were merged into a four-node majority node set, which
+    does not need a shared quorum disk. NODE1 and NODE2 can access only ARRAY1, and NODE3 and NODE4 can access
+    only ARRAY2. However, any node is allowed to own any disk, so a group can fail over to a node that cannot
+    reach its data. The top bar reports this risk as a missing storage path.
+  - "Task: Restrict each group to the pair of nodes that can access its disks."
   - >-
-    The cluster believes that every node may own everything. It chooses one, tries there, and learns the hard way that the disk is
-    not to be found. The top bar has been saying so since the merger; it counts a missing path for each node that may own a disk.
-  - >-
-    Give each virtual server its pair. Then a node of each will fail, and in the end the other half of the first one. A pair is worth
-    something as long as it is two.
+    Constraints: One node in each pair will fail, followed by the other node in the first pair. Restore
+    redundancy before each new failure.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Majority Node Set; nodes NODE1 to NODE4" }
-  - { label: First pair, value: "NODE1 and NODE2: EVS1 (300 people, Disk S), MSDTC (Disk T)" }
-  - { label: Second pair, value: "NODE3 and NODE4: EVS2 (250 people, Disk U)" }
-  - { label: Supplies of NODE1, value: "PSU1 into PDU-A, OUT1; PSU2 into UPS-A, OUT3" }
-  - { label: Supplies of NODE2, value: "PSU1 into PDU-A, OUT2; PSU2 into UPS-A, OUT4" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, majority node set, nodes NODE1 to NODE4" }
+  - { label: First pair, value: "NODE1 and NODE2: EVS1 (300 users, Disk S), MSDTC (Disk T)" }
+  - { label: Second pair, value: "NODE3 and NODE4: EVS2 (250 users, Disk U)" }
+  - { label: NODE1 power, value: "PSU1 to PDU-A (OUT1), PSU2 to UPS-A (OUT3)" }
+  - { label: NODE2 power, value: "PSU1 to PDU-A (OUT2), PSU2 to UPS-A (OUT4)" }
 objectives:
   pairs:
-    title: Nothing is at risk
+    title: Restrict each group to its failover pair
     hints:
-      - The cabling is as it should be. For which nodes does the top bar miss a path, and to which disk?
-      - “Preferred owners” are only an order. Which list keeps a group away from a node for good?
-      - - In Cluster Administrator open the properties of Disk S, “General”, “Possible owners”, “Modify”, and leave NODE1 and NODE2.
-        - The same for Disk T; for Disk U leave NODE3 and NODE4.
-        - One resource of a group is enough.
+      - >-
+        The cabling is correct, but the top bar reports a missing storage path. Which nodes are allowed to own
+        a disk that they cannot access?
+      - >-
+        The “Preferred owners” list sets only the failover order. Which list prevents a group from running on
+        a node?
+      - - >-
+          In Cluster Administrator, open the Disk S properties. On the “General” tab, select “Modify” and
+          limit “Possible owners” to NODE1 and NODE2.
+        - Repeat the previous step for Disk T.
+        - >-
+          Limit the possible owners of Disk U to NODE3 and NODE4. You need to change only one resource in each
+          group.
   first:
-    title: NODE1 has failed and all users have mail
+    title: Survive the failure of NODE1
     hints:
-      - EVS1 has one place left to go. That is enough.
-      - Watch EVS1 in Cluster Administrator. It should not try NODE3 or NODE4 at all.
-      - - Set the pace to the next event.
-        - If EVS1 has failed on a node without its disk, set the possible owners, move it to NODE2 and bring it online.
+      - When NODE1 fails, NODE2 is the only node that can take over EVS1.
+      - Watch EVS1 in Cluster Administrator. The cluster should not try to start it on NODE3 or NODE4.
+      - - Select “Next event” to skip ahead to the failure.
+        - >-
+          If EVS1 has failed on a node that cannot access Disk S, correct the possible owners. Then move the
+          group to NODE2 and bring it online.
   pair-again:
-    title: The first pair is two again
+    title: Restore redundancy in the first pair
     hints:
-      - What happens to EVS1 if NODE2 fails now?
-      - NODE1 has lost the plugs of both supplies. Where they belong is in the plan.
-      - - Plug PSU1 of NODE1 into PDU-A, OUT1, and PSU2 into UPS-A, OUT3; press its power button.
+      - What would happen to EVS1 if NODE2 failed now?
+      - Both power cables on NODE1 are unplugged. The correct outlets are listed under “Names and addresses”.
+      - - On NODE1, connect PSU1 to PDU-A (OUT1) and PSU2 to UPS-A (OUT3). Then press the power button.
         - Leave EVS1 on NODE2.
   other:
-    title: A node of the second pair has frozen and all users have mail
+    title: Survive a node failure in the second pair
     hints:
-      - The other pair is a cluster of its own in all but name.
-      - Watch where EVS2 goes, and what does not happen to EVS1.
-      - - Set the pace to the next event.
-        - Nothing has to be done if Disk U belongs to NODE3 and NODE4.
+      - Failover within a pair works the same way as in a two-node cluster.
+      - Check which node takes over EVS2, and verify that EVS1 is unaffected.
+      - - Select “Next event” to skip ahead to the failure.
+        - If NODE3 and NODE4 are the only possible owners of Disk U, no action is required.
   both-again:
-    title: Both pairs are two again
+    title: Restore redundancy in the second pair
     hints:
-      - One server is on, hears nobody and is a member of nothing.
-      - A frozen Windows does not shut down when it is asked to.
-      - - Hold the power button of the frozen node until it is off, wait a little and press it.
-        - It joins by itself.
+      - One server still has power but has stopped responding to the other nodes.
+      - When Windows stops responding, you cannot shut it down normally.
+      - - >-
+          Hold the power button on the unresponsive node until the server turns off. Wait a few seconds, and
+          then press the button again.
+        - Wait for Windows to start. The node rejoins the cluster automatically.
   partner:
-    title: The other half of the first pair has failed and all users have mail
+    title: Survive another failure in the first pair
     hints:
-      - There are three nodes left, and only one of them counts for EVS1.
-      - It is the node that you repaired first.
-      - - If both nodes of a pair are down, no setting helps.
-        - Plug one of them in again and switch it on.
+      - After this failure, only one of the three remaining nodes can host EVS1.
+      - EVS1 fails over to the node that you repaired first.
+      - >-
+        If both nodes in the first pair are down, EVS1 cannot run. Restore power to one of them and turn it
+        on.
 lessons:
-  - Possible owners are a fence, preferred owners an order. A pair is made with the fence.
-  - The possible owners of a group are those that all its resources share. One disk that is fenced in fences the whole group.
-  - With pairs everybody knows where everything goes, and how much has to fit there. For that, two idle nodes next door are of no use to a pair that has lost both of its own.
+  - >-
+    Possible owners restrict where a group can run, whereas preferred owners set only the failover order. Use
+    possible owners to define failover pairs.
+  - >-
+    A group can run only on nodes that are possible owners of all its resources. Restricting one disk
+    therefore restricts the entire group.
+  - >-
+    Failover pairs make failover targets and capacity requirements predictable. However, if both nodes in a
+    pair fail, the other nodes cannot take over, even if they are idle.

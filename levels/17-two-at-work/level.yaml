@@ -40,7 +40,7 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# The wiring is as it should be, that of the third server included.
+# All three servers are cabled correctly.
 cables:
   - { kind: power, from: PDU-A/out1, to: NODE1/psu1 }
   - { kind: power, from: PDU-A/out2, to: NODE2/psu1 }
@@ -91,7 +91,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Two nodes at work, none idle (T-9). Five storage groups in all: one more than a node mounts (L-5).
+# An active/active cluster (T-9) with five storage groups, one more than a node can mount (L-5).
 past:
   presets:
     - three-windows-prepared

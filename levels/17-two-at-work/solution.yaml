@@ -1,4 +1,5 @@
-# A third node that carries nothing (T-10): joined, Exchange on it (E-66), and named as the place where both virtual servers may fall (T-5).
+# Add a passive node (T-10) and install Exchange on it (E-66). Anti-affinity makes it the standby for both
+# virtual servers (T-5).
 steps:
   - { name: join, do: { type: addNode, node: NODE3, password: Heart-8eat } }
   - name: setup

@@ -1,53 +1,86 @@
-title: Beide arbeiten
-summary: Zwei Knoten, auf jedem ein virtueller Server, keiner steht still. Zählen Sie, was einer davon tragen kann, und ziehen Sie den Schluss daraus.
+title: Grenzen von Aktiv/Aktiv-Clustern
+summary: >-
+  Ein Aktiv/Aktiv-Cluster hat mehr Speichergruppen, als ein Knoten bereitstellen kann. Schaffen Sie
+  Reservekapazität, bevor ein Knoten ausfällt.
 briefing:
   - >-
-    Freitag, acht Uhr. In diesem Cluster steht kein Knoten herum: EVS1 arbeitet auf NODE1, EVS2 auf NODE2, und jeder ist die Reserve des
-    anderen. Der Leitung gefällt das, denn jeder Server verdient sein Geld.
+    Situation: Es ist Freitag, 8:00 Uhr. Die Geschäftsleitung hat sich für Aktiv/Aktiv entschieden, um beide
+    Server auszulasten. EVS1 läuft mit drei Speichergruppen auf NODE1, EVS2 mit zwei auf NODE2. Ein Knoten
+    kann jedoch nur vier Speichergruppen bereitstellen. Nach einem Failover hätten rund 100 Benutzer keinen
+    Postfachzugriff, obwohl beide virtuellen Server online wären.
   - >-
-    Ein Knoten stellt vier Speichergruppen bereit, die aller seiner virtuellen Server zusammen. EVS1 hat drei, EVS2 zwei. Solange beide Knoten leben,
-    muss das niemand zusammenzählen. Am Tag eines Failovers haben hundert Menschen einen virtuellen Server, der online ist, und keine Mail.
+    Aufgabe: Schaffen Sie genügend Kapazität für das Failover jedes virtuellen Servers. NODE3 ist eingebaut,
+    verkabelt und konfiguriert. Exchange ist dort noch nicht installiert.
   - >-
-    NODE3 ist eingebaut, verkabelt und vorbereitet; Exchange ist nicht darauf. Am Vormittag fällt NODE1 aus und in der Mittagspause der Knoten,
-    der dann EVS2 trägt. Nach jedem Ausfall sollte wieder einer frei sein.
+    Vorgaben: Am Vormittag fällt NODE1 aus, gegen Mittag der Knoten, auf dem EVS2 läuft. Vor jedem Ausfall
+    muss ein passiver Knoten bereitstehen.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2; Kennwort des Dienstkontos Heart-8eat" }
-  - { label: EVS1, value: "300 Menschen, drei Speichergruppen, auf NODE1" }
-  - { label: EVS2, value: "250 Menschen, zwei Speichergruppen, auf NODE2" }
-  - { label: Dritter Knoten, value: "NODE3, Exchange in C:\\Program Files\\Exchsrvr" }
-  - { label: Name der Klasse, value: "Microsoft Exchange Virtual Server, für Gruppen, die Abstand halten sollen" }
-  - { label: Netzteile, value: "PSU1 jedes Knotens in PDU-A, PSU2 in UPS-A, Ausgang mit der Nummer des Knotens" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2; Dienstkontokennwort Heart-8eat" }
+  - { label: EVS1, value: "300 Benutzer, drei Speichergruppen, auf NODE1" }
+  - { label: EVS2, value: "250 Benutzer, zwei Speichergruppen, auf NODE2" }
+  - { label: Dritter Knoten, value: "NODE3, Exchange-Pfad C:\\Program Files\\Exchsrvr" }
+  - label: Antiaffinitätsklasse
+    value: Microsoft Exchange Virtual Server (für Gruppen, die auf getrennten Knoten laufen müssen)
+  - { label: Stromanschlüsse, value: "PSU1 an PDU-A, PSU2 an UPS-A (Ausgangsnummer entspricht Knotennummer)" }
 objectives:
   room:
-    title: Für ein Failover ist Platz
+    title: Kapazität für ein Failover schaffen
     hints:
-      - Die obere Leiste vermisst einen zweiten Knoten, obwohl es zwei gibt. Was fehlt dem, der übrig bleibt?
-      - Drei und zwei sind fünf. Mit einem dritten Knoten hat jeder virtuelle Server einen Ort, an dem niemand sonst ist, wenn er dort starten kann.
-      - - Clusterverwaltung, „Datei“, „Verbindung öffnen“, „Dem Cluster Knoten hinzufügen“, NODE3.
-        - Ist er beigetreten, führen Sie Exchange-Setup auf NODE3 aus.
-        - "Sagen Sie dann beiden, dass sie Abstand halten: cluster group EVS1 /prop AntiAffinityClassNames=\"Microsoft Exchange Virtual Server\", ebenso für EVS2."
+      - >-
+        Die obere Leiste meldet ein Risiko, obwohl beide Knoten laufen. Könnte ein Knoten allein alle
+        Speichergruppen bereitstellen?
+      - >-
+        Die beiden virtuellen Server haben zusammen fünf Speichergruppen und überschreiten damit die Grenze
+        für einen Knoten. Ein dritter, passiver Knoten mit Exchange kann jeweils einen der virtuellen Server
+        übernehmen.
+      - - >-
+          Wählen Sie in der Clusterverwaltung „Datei“ > „Verbindung öffnen“ > „Dem Cluster Knoten hinzufügen“
+          und geben Sie NODE3 an.
+        - Führen Sie nach dem Beitritt Exchange-Setup auf NODE3 aus.
+        - >-
+          Führen Sie auf einem beliebigen Knoten in der Eingabeaufforderung diesen Befehl aus: cluster group
+          EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+        - >-
+          Wiederholen Sie den Befehl für EVS2, damit der Cluster die beiden Gruppen auf getrennten Knoten
+          ausführt.
   first:
-    title: NODE1 ist ausgefallen, und alle Benutzer haben Mail
+    title: Ausfall von NODE1 überstehen
     hints:
-      - In einem Cluster aus dreien trägt ein Knoten einen virtuellen Server. Welcher Knoten ist frei?
-      - Beobachten Sie, wohin EVS1 geht. Die Ereignisanzeige des neuen Besitzers sagt, ob eine Speichergruppe nicht bereitgestellt wurde.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Ist EVS1 auf NODE2 fehlgeschlagen, geht er nach einigen Versuchen von selbst weiter auf NODE3.
+      - >-
+        In einem Cluster mit drei Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Welcher
+        Knoten kann EVS1 übernehmen?
+      - >-
+        Prüfen Sie nach dem Failover in der Ereignisanzeige des neuen Besitzers, ob alle Speichergruppen
+        bereitgestellt wurden.
+      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - >-
+          Falls EVS1 auf NODE2 nicht startet, verschiebt der Cluster die Gruppe nach einigen Versuchen
+          automatisch auf NODE3.
   idle-again:
-    title: Ein Knoten ist wieder frei
+    title: Redundanz wiederherstellen
     hints:
-      - Zwei Knoten sind aktiv, und beide arbeiten. Da waren Sie schon einmal.
-      - NODE1 hat die Stecker beider Netzteile verloren. EVS1 muss nicht auf ihn zurück.
-      - - Stecken Sie PSU1 von NODE1 in PDU-A, OUT1, und PSU2 in UPS-A, OUT1; drücken Sie seinen Netzschalter.
-        - Lassen Sie EVS1 auf NODE3.
+      - Auf beiden verbleibenden Knoten läuft ein virtueller Server. Der Cluster hat damit keine Reserve mehr.
+      - >-
+        An NODE1 sind beide Stromkabel abgezogen. Sobald NODE1 wieder läuft, kann er als passiver Knoten
+        dienen.
+      - - >-
+          Verbinden Sie an NODE1 das Netzteil PSU1 mit PDU-A (OUT1) und PSU2 mit UPS-A (OUT1). Drücken Sie
+          dann den Netzschalter.
+        - Belassen Sie EVS1 auf NODE3.
   second:
-    title: Der Knoten mit EVS2 ist ausgefallen, und alle Benutzer haben Mail
+    title: Knotenausfall überstehen (Besitzer von EVS2)
     hints:
-      - Der freie Knoten ist ein anderer als am Morgen. Dem Cluster ist das gleich.
-      - Beobachten Sie, wohin EVS2 geht.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Ist niemand frei, reparieren Sie zuerst NODE1.
+      - Inzwischen ist ein anderer Knoten passiv. Am Ablauf des Failovers ändert das nichts.
+      - Prüfen Sie, ob der passive Knoten EVS2 übernimmt.
+      - - Falls kein passiver Knoten bereitsteht, reparieren Sie NODE1.
+        - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
 lessons:
-  - Zwei arbeitende Knoten sind zwei halbe Reserven. Was beide zusammen tragen, muss auf einen passen, und zuerst zählen die Speichergruppen.
-  - Ein virtueller Server, der online ist, und ein Benutzer, der Mail hat, sind zweierlei. Sehen Sie nach dem Informationsspeicher und in das Protokoll, nicht nur nach der Gruppe.
-  - Mit drei Knoten und zwei virtuellen Servern ist ein Knoten frei, und es kann jeder der drei sein. Von ihm leben die anderen.
+  - >-
+    In einem Aktiv/Aktiv-Cluster muss jeder Knoten die gesamte Last allein bewältigen können. Prüfen Sie
+    zuerst die Gesamtzahl der Speichergruppen.
+  - >-
+    Ein virtueller Server kann online sein, obwohl ein Teil seiner Postfächer nicht verfügbar ist. Prüfen Sie
+    neben dem Gruppenstatus auch die Postfachspeicher und das Ereignisprotokoll.
+  - >-
+    Bei drei Knoten und zwei virtuellen Servern dient ein passiver Knoten als Reserve für die beiden aktiven.
+    Jeder der drei Knoten kann diese Rolle übernehmen.

@@ -1,53 +1,76 @@
-title: Two at work
-summary: Two nodes, a virtual server on each, nobody idle. Count what one of them can hold, and do something about the answer.
+title: Active/active capacity limits
+summary: >-
+  An active/active cluster has more storage groups than one node can mount. Add failover capacity before a
+  node fails.
 briefing:
   - >-
-    Friday, eight o'clock. No node of this cluster stands about: EVS1 works on NODE1, EVS2 on NODE2, and each is the other's
-    reserve. Management likes it, since every server earns its keep.
+    Situation: It is 8:00 AM on Friday. Management chose an active/active design to avoid idle hardware. EVS1
+    runs on NODE1 with three storage groups, and EVS2 runs on NODE2 with two. Because a node can mount only
+    four storage groups, a failover would leave about 100 users without mailbox access, even with both virtual
+    servers online.
   - >-
-    A node mounts four storage groups, all its virtual servers together. EVS1 has three and EVS2 two. As long as both nodes live
-    that is no sum that anybody has to do. On the day of a failover a hundred people will have a virtual server that is online and no mail.
+    Task: Provide enough capacity for either virtual server to fail over. NODE3 is racked, cabled, and
+    configured, but it does not have Exchange installed.
   - >-
-    NODE3 is racked, cabled and prepared; Exchange is not on it. In the morning NODE1 will fail, and at lunchtime whatever node carries
-    EVS2. After each failure somebody should be idle again.
+    Constraints: NODE1 will fail this morning, and the node that hosts EVS2 will fail around lunchtime. A
+    passive node must be available before each failure.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2; password of the service account Heart-8eat" }
-  - { label: EVS1, value: "300 people, three storage groups, on NODE1" }
-  - { label: EVS2, value: "250 people, two storage groups, on NODE2" }
-  - { label: Third node, value: "NODE3, Exchange in C:\\Program Files\\Exchsrvr" }
-  - { label: Name of the class, value: "Microsoft Exchange Virtual Server, for groups that are to keep apart" }
-  - { label: Supplies, value: "PSU1 of each node into PDU-A, PSU2 into UPS-A, outlet with the number of the node" }
+  - label: Cluster
+    value: MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2; service account password Heart-8eat
+  - { label: EVS1, value: "300 users, three storage groups, on NODE1" }
+  - { label: EVS2, value: "250 users, two storage groups, on NODE2" }
+  - { label: Third node, value: "NODE3, Exchange path C:\\Program Files\\Exchsrvr" }
+  - label: Anti-affinity class
+    value: Microsoft Exchange Virtual Server (for groups that must not share a node)
+  - { label: Power connections, value: "PSU1 to PDU-A, PSU2 to UPS-A (outlet numbers match node numbers)" }
 objectives:
   room:
-    title: There is room for a failover
+    title: Add failover capacity
     hints:
-      - The top bar misses a second node, although there are two. What does the survivor lack?
-      - Three and two are five. With a third node each virtual server has a place where nobody else is, if it can start there.
-      - - Cluster Administrator, “File”, “Open Connection”, “Add nodes to cluster”, NODE3.
-        - When it has joined, run Exchange Setup on NODE3.
-        - "Then tell the two to keep apart: cluster group EVS1 /prop AntiAffinityClassNames=\"Microsoft Exchange Virtual Server\", and the same for EVS2."
+      - >-
+        The top bar reports a risk even though both nodes are running. Could one node mount all the storage
+        groups?
+      - >-
+        The two virtual servers have five storage groups in total, one more than a node can mount. A passive
+        third node with Exchange installed can take over either virtual server.
+      - - In Cluster Administrator, select “File” > “Open Connection” > “Add nodes to cluster” and add NODE3.
+        - After NODE3 joins the cluster, run Exchange Setup on it.
+        - >-
+          On any node, run this command at a command prompt: cluster group EVS1 /prop
+          AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+        - Repeat the command for EVS2 so that the cluster keeps the two groups on separate nodes.
   first:
-    title: NODE1 has failed and all users have mail
+    title: Survive the failure of NODE1
     hints:
-      - In a cluster of three a node carries one virtual server. Which node is free?
-      - Watch where EVS1 goes. Event Viewer of the new owner says if a storage group was not mounted.
-      - - Set the pace to the next event.
-        - If EVS1 has failed on NODE2, it goes on to NODE3 by itself after a few attempts.
+      - >-
+        In a three-node cluster, each node can host only one Exchange Virtual Server. Which node is available
+        to take over EVS1?
+      - After the failover, check Event Viewer on the new owner for storage groups that failed to mount.
+      - - Select “Next event” to skip ahead to the failure.
+        - If EVS1 fails to start on NODE2, the cluster moves it to NODE3 automatically after a few attempts.
   idle-again:
-    title: One node is idle again
+    title: Restore redundancy
     hints:
-      - Two nodes are up and both are at work. You have been there before.
-      - NODE1 has lost the plugs of both supplies. EVS1 need not go back.
-      - - Plug PSU1 of NODE1 into PDU-A, OUT1, and PSU2 into UPS-A, OUT1; press its power button.
+      - Both remaining nodes host a virtual server, so the cluster has no spare capacity.
+      - >-
+        Both power cables on NODE1 are unplugged. After you restore power, NODE1 can serve as the passive
+        node.
+      - - On NODE1, connect PSU1 to PDU-A (OUT1) and PSU2 to UPS-A (OUT1). Then press the power button.
         - Leave EVS1 on NODE3.
   second:
-    title: The node with EVS2 has failed and all users have mail
+    title: Survive the failure of the node that hosts EVS2
     hints:
-      - The idle node is another one than in the morning. To the cluster that is all the same.
-      - Watch where EVS2 goes.
-      - - Set the pace to the next event.
-        - If nobody is idle, repair NODE1 first.
+      - A different node is now passive, but failover works the same way.
+      - Verify that EVS2 fails over to the passive node.
+      - - If no passive node is available, repair NODE1.
+        - Select “Next event” to skip ahead to the failure.
 lessons:
-  - Two nodes at work are two halves of a reserve. What both together hold must fit on one, and storage groups are counted first.
-  - A virtual server that is online and a user who has mail are two things. Look at the store and at the log, not only at the group.
-  - With three nodes and two virtual servers one node is idle, and it may be any of the three. That one is what the others live on.
+  - >-
+    In an active/active cluster, each node must be able to run the combined workload. Start by checking the
+    total number of storage groups.
+  - >-
+    A virtual server can be online while some of its mailboxes are unavailable. Check the stores and the event
+    log in addition to the group state.
+  - >-
+    With three nodes and two virtual servers, one passive node provides failover capacity for both active
+    nodes. Any of the three nodes can be the passive node.

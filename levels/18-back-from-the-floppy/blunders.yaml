@@ -1,16 +1,16 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # "It has run for years." The disk dies all the same.
+  # No backup exists when the disk fails.
   - id: makes-no-backup
     leaveOut: [backup, floppy, prevent]
     expect: { outcome: lost, refused: restore.noFloppy, unmet: [backups, survive, redundancy, policy] }
 
-  # The tape is written, the floppy is put off until another day.
+  # The tape backup is created, but the ASR floppy disk is not.
   - id: skips-the-floppy
     leaveOut: [floppy, prevent]
     expect: { outcome: lost, refused: restore.noFloppy, unmet: [backups] }
 
-  # The backup lies on the very disk that it was made against.
+  # The backup is stored on the system disk that fails.
   - id: keeps-it-on-the-system-disk
     leaveOut: [backup, floppy]
     insert:
@@ -22,17 +22,17 @@ blunders:
           - { patience: 5m, do: { type: writeRecoveryFloppy, node: NODE2 } }
     expect: { outcome: lost, refused: restore.mediaUnreachable, unmet: [redundancy, policy] }
 
-  # Nobody thinks of failback: EVS1 goes back by itself, in office hours.
+  # Failback remains enabled, so EVS1 fails back during business hours.
   - id: lets-it-fail-back
     leaveOut: [prevent, allow]
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 150 } }
 
-  # It stays prevented for good: next time EVS1 does not go home.
+  # Failback is not re-enabled after the restore.
   - id: forgets-the-policy
     leaveOut: [allow]
     expect: { outcome: lost, unmet: [policy] }
 
-  # Three rehearsals in office hours, and then nobody thinks of failback.
+  # Failover is tested three times during business hours, and failback remains enabled.
   - id: rehearses-in-office-hours
     leaveOut: [prevent]
     insert:

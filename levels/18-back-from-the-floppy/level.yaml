@@ -32,7 +32,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two of everything: what fails here is inside a server, where no cable helps.
+# The cabling is fully redundant but does not protect against a system disk failure.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -69,7 +69,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# EVS1 goes back to NODE1 as soon as that node is up: right on any day but the one on which it has just been restored (A-7).
+# EVS1 is set to fail back to NODE1 immediately, which must be prevented during a restore (A-7).
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:
@@ -89,7 +89,7 @@ objectives:
     need: { kind: failbackAllowed, group: EVS1 }
     after: [redundancy]
 
-# It dies whether or not somebody has made a backup by then.
+# The disk fails whether or not a backup exists.
 faults:
   - id: disk-dead
     kind: systemDisk

@@ -1,4 +1,4 @@
-# Both halves of the set for each node; then the node is restored while the other serves, and nothing fails back meanwhile (A-1, A-7).
+# Create an ASR tape and floppy disk for each node. Prevent failback while restoring the node (A-1, A-7).
 steps:
   - { name: backup, do: { type: backUpNode, node: NODE1, kind: asr, media: Tape } }
   - { name: backup, do: { type: backUpNode, node: NODE2, kind: asr, media: Tape } }

@@ -1,58 +1,99 @@
-title: Zurück von der Diskette
-summary: Sichern Sie beide Knoten, bevor es darauf ankommt. Fällt ein Systemdatenträger aus, holen Sie seinen Knoten von Diskette und Band zurück, während zweihundert Menschen Mails schreiben.
+title: Knoten mit ASR wiederherstellen
+summary: >-
+  Sichern Sie beide Knoten für die automatische Systemwiederherstellung. Stellen Sie nach dem Ausfall eines
+  Systemdatenträgers den Knoten wieder her, während 200 Benutzer weiterarbeiten.
 briefing:
   - >-
-    Dienstag, acht Uhr. MAILCLUS hat alles doppelt, was an einem Kabel hängt. Was fehlt, ist ein Weg zurück für einen Server,
-    dessen eigener Datenträger ausfällt: Von NODE1 und NODE2 hat noch nie jemand eine Sicherung gemacht.
+    Situation: Es ist Dienstag, 8:00 Uhr. Der Cluster MAILCLUS ist vollständig redundant verkabelt, die Knoten
+    wurden jedoch noch nie gesichert. Der Systemdatenträger des Knotens, auf dem EVS1 läuft, macht
+    Klickgeräusche und wird heute Vormittag ausfallen.
   - >-
-    Der Datenträger des Knotens, der EVS1 trägt, klickt seit heute früh. Den Vormittag übersteht er nicht. Vorher braucht jeder
-    Knoten einen Satz für die automatische Systemwiederherstellung: ein Band und die Diskette, die dazugehört.
+    Aufgabe: Erstellen Sie vor dem Ausfall für jeden Knoten einen Sicherungssatz für die automatische
+    Systemwiederherstellung (ASR). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie
+    nach dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her.
   - >-
-    Ist der Datenträger tot, übernimmt der andere Knoten EVS1. Ersetzen Sie den Datenträger, stellen Sie den Knoten aus seinem
-    Satz wieder her, und sorgen Sie dafür, dass EVS1 nicht auf eine Maschine zurückkehrt, die gerade erst wieder lebt. Am Ende
-    ist alles wie vorher, auch das Failback von EVS1.
+    Vorgaben: Für EVS1 darf kein Failback auf den soeben wiederhergestellten Knoten erfolgen. Nach Abschluss
+    der Arbeiten muss wieder die ursprüngliche Failbackrichtlinie gelten.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, bevorzugt NODE1, Failback sofort" }
-  - { label: Sicherung, value: "Start, Alle Programme, Zubehör, Systemprogramme, Sicherung, auf jedem Knoten" }
-  - { label: Medium, value: "ein Band; jede Sicherung bekommt ein neues" }
-  - { label: Ersatzteil, value: "ein Systemdatenträger, in der Verkabelungsliste, sobald der alte ausgefallen ist" }
+  - label: Virtueller Exchange-Server
+    value: EVS1, 10.1.0.31, bevorzugter Besitzer NODE1, sofortiges Failback
+  - label: Sicherung
+    value: Start > Alle Programme > Zubehör > Systemprogramme > Sicherung (auf jedem Knoten)
+  - { label: Medium, value: "Ein neues Band pro Sicherung" }
+  - { label: Ersatzteil, value: "Systemdatenträger (nach dem Ausfall in der Verkabelungsliste verfügbar)" }
 objectives:
   backups:
-    title: Beide Knoten haben einen vollständigen Satz für die automatische Systemwiederherstellung
+    title: ASR-Sicherungssatz für jeden Knoten erstellen
     hints:
-      - Der Satz hat zwei Hälften. Welche wird zuerst geschrieben, und wonach fragt die Sicherung danach?
       - >-
-        Öffnen Sie auf jedem Knoten die Sicherung, wechseln Sie in den erweiterten Modus und starten Sie den Assistenten für die
-        automatische Systemwiederherstellung. Beide Sicherungen dürfen gleichzeitig laufen. Vorsicht mit einer Datei auf Laufwerk C.
-      - - "Auf NODE1 und auf NODE2: „Start“, „Alle Programme“, „Zubehör“, „Systemprogramme“, „Sicherung“; „Erweiterter Modus“; Assistent für die automatische Systemwiederherstellung; Weiter; Band; Weiter; Fertig stellen."
-        - Warten Sie das Ende der Sicherung ab und antworten Sie mit OK, wenn die Diskette verlangt wird.
-        - "Wurde die Frage versäumt: „Extras“, „ASR-Diskette schreiben“."
+        Ein ASR-Sicherungssatz besteht aus zwei Teilen. Nach der Sicherung werden Sie aufgefordert, den
+        zweiten Teil zu erstellen.
+      - >-
+        Öffnen Sie auf jedem Knoten das Sicherungsprogramm, wählen Sie „Erweiterter Modus“ und starten Sie den
+        Assistenten für die automatische Systemwiederherstellung. Beide Sicherungen können gleichzeitig
+        laufen. Speichern Sie die Sicherungen nicht auf Laufwerk C.
+      - - >-
+          Wählen Sie auf jedem Knoten „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ >
+          „Sicherung“.
+        - >-
+          Wählen Sie „Erweiterter Modus“ > „Assistent für die automatische Systemwiederherstellung“. Geben Sie
+          „Band“ als Ziel an und schließen Sie den Assistenten ab.
+        - >-
+          Warten Sie, bis die Sicherung abgeschlossen ist. Bestätigen Sie die Aufforderung zum Einlegen der
+          Diskette mit „OK“.
+        - Falls Sie die Aufforderung übersprungen haben, wählen Sie „Extras“ > „ASR-Diskette schreiben“.
   survive:
-    title: Ein Systemdatenträger ist ausgefallen, und die Benutzer haben wieder Mail
+    title: Ausfall eines Systemdatenträgers überstehen
     hints:
-      - Lassen Sie Zeit vergehen. Das macht der Cluster allein.
-      - Sehen Sie in der Clusterverwaltung auf dem anderen Knoten zu, wie er EVS1 übernimmt.
-      - Waren vorher beide Knoten und EVS1 online, bleibt hier nur zu warten.
-  redundancy:
-    title: "{hit:disk-dead|Der ausgefallene Knoten} ist wieder im Cluster"
-    hints:
-      - Was täte EVS1 in dem Augenblick, in dem sein bevorzugter Besitzer wieder beitritt? Regeln Sie das zuerst.
+      - Warten Sie, bis der Datenträger ausfällt. Der Cluster führt das Failover automatisch aus.
       - >-
-        Stellen Sie auf dem überlebenden Knoten für EVS1 ein, dass Failback verhindert wird. Schalten Sie den ausgefallenen Server aus,
-        ersetzen Sie seinen Systemdatenträger, schalten Sie ihn ein und öffnen Sie seinen Bildschirm: Setup startet von der CD.
-      - - Halten Sie in der Verkabelungsliste den Netzschalter von {hit:disk-dead|dem ausgefallenen Server}, wählen Sie „Neuer Systemdatenträger“ und drücken Sie den Netzschalter.
-        - "Auf seinem Bildschirm: CD einlegen, F2, Diskette wählen, EINGABE, Band wählen, EINGABE."
-        - Nach einer Dreiviertelstunde startet er von selbst und tritt dem Cluster bei.
-  policy:
-    title: EVS1 darf wieder zurückkehren
+        Öffnen Sie die Clusterverwaltung auf dem verbleibenden Knoten und beobachten Sie das Failover von
+        EVS1.
+      - Wenn beide Knoten und EVS1 vor dem Ausfall online waren, müssen Sie nicht eingreifen.
+  redundancy:
+    title: "{hit:disk-dead|Ausgefallenen Knoten} wiederherstellen"
     hints:
-      - Was wurde für die Zeit der Reparatur geändert?
-      - Öffnen Sie in der Clusterverwaltung die Eigenschaften von EVS1, Registerkarte „Failback“.
-      - - Erlauben Sie das Failback wieder, und zwar sofort.
-        - EVS1 bleibt, wo es ist; wenn NODE1 das nächste Mal aktiv wird, kehrt es heim.
+      - Überlegen Sie vorab, was mit EVS1 geschieht, wenn der bevorzugte Besitzer dem Cluster wieder beitritt.
+      - >-
+        Wählen Sie auf dem verbleibenden Knoten für EVS1 „Failback nicht zulassen“. Schalten Sie den
+        ausgefallenen Server aus und ersetzen Sie den Systemdatenträger. Schalten Sie den Server wieder ein,
+        öffnen Sie seinen Bildschirm und starten Sie Setup von der CD.
+      - - >-
+          Wählen Sie in den Eigenschaften von EVS1 auf der Registerkarte „Failback“ die Option „Failback nicht
+          zulassen“.
+        - >-
+          Halten Sie in der Verkabelungsliste den Netzschalter gedrückt, um {hit:disk-dead|den ausgefallenen
+          Server} auszuschalten. Wählen Sie „Systemdatenträger ersetzen“ und schalten Sie den Server wieder
+          ein.
+        - >-
+          Öffnen Sie den Serverbildschirm, starten Sie von der CD und drücken Sie F2. Wählen Sie zuerst die
+          Diskette und dann das Band aus. Bestätigen Sie jeweils mit der Eingabetaste.
+        - >-
+          Die Wiederherstellung dauert etwa 45 Minuten. Danach startet der Server neu und tritt dem Cluster
+          automatisch bei.
+  policy:
+    title: Failback für EVS1 wieder zulassen
+    hints:
+      - Welche Einstellung haben Sie für die Reparatur vorübergehend geändert?
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften von EVS1 und wechseln Sie zur Registerkarte
+        „Failback“.
+      - - Wählen Sie „Failback zulassen“ und „Sofort“.
+        - >-
+          Belassen Sie EVS1 auf dem aktuellen Knoten. Das Failback erfolgt, wenn NODE1 dem Cluster das nächste
+          Mal beitritt.
 lessons:
-  - Ein Satz für die automatische Systemwiederherstellung ist ein Medium und eine Diskette. Ohne die Diskette nützt das Medium nichts, und die Diskette nichts ohne ihr Medium.
-  - Eine Sicherung auf dem Datenträger, gegen dessen Ausfall sie gemacht wird, ist keine.
-  - Die Wiederherstellung bringt Windows, die Programme und den Platz des Knotens im Cluster zurück. Was inzwischen im Cluster geschah, erfährt der Knoten beim Beitritt. Datenbanken brauchen eine eigene Sicherung.
-  - Verhindern Sie das Failback, während ein Knoten wiederhergestellt wird, und erlauben Sie es danach wieder. Sonst verlagert der Cluster die Benutzer genau dann, wenn Sie dem Knoten am wenigsten trauen.
+  - >-
+    Ein ASR-Sicherungssatz besteht aus dem Sicherungsmedium und der zugehörigen Diskette. Für die
+    Wiederherstellung benötigen Sie beides.
+  - >-
+    Speichern Sie eine Sicherung nie auf dem gesicherten Datenträger. Bei dessen Ausfall geht sonst auch die
+    Sicherung verloren.
+  - >-
+    ASR stellt Windows, die installierten Anwendungen und die Clustermitgliedschaft wieder her. Die aktuelle
+    Clusterkonfiguration erhält der Knoten beim Beitritt. Exchange-Datenbanken müssen separat gesichert
+    werden.
+  - >-
+    Deaktivieren Sie das Failback für die Dauer der Wiederherstellung. Andernfalls verschiebt der Cluster die
+    Gruppe auf den wiederhergestellten Knoten, bevor Sie ihn prüfen konnten.

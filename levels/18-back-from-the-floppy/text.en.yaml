@@ -1,58 +1,80 @@
-title: Back from the floppy
-summary: Back both nodes up before it matters. When a system disk dies, bring its node back from a floppy and a tape while two hundred people write their mail.
+title: Back up and restore a node
+summary: >-
+  Back up both nodes with Automated System Recovery. When a system disk fails, restore the node while 200
+  users continue to work.
 briefing:
   - >-
-    Tuesday, eight o'clock. MAILCLUS has two of everything that hangs on a cable. What it has not got is a way back for a
-    server whose own disk dies: nobody has ever made a backup of NODE1 or of NODE2.
+    Situation: It is 8:00 AM on Tuesday. The MAILCLUS cluster has fully redundant cabling, but neither node
+    has ever been backed up. The system disk in the node that hosts EVS1 is making clicking noises and will
+    fail this morning.
   - >-
-    The disk of the node that carries EVS1 has begun to click. It will not last the morning. Before it goes, each node
-    needs a set for Automated System Recovery: a tape, and the floppy that belongs to it.
+    Task: Before the disk fails, create an Automated System Recovery (ASR) backup set for each node. Each set
+    consists of a tape and a matching floppy disk. After EVS1 fails over, replace the failed disk and restore
+    the node.
   - >-
-    When the disk is dead, the other node takes EVS1 over. Replace the disk, restore the node from its set, and see to it
-    that EVS1 does not go back to a machine that has only just been brought to life. In the end everything is as it was,
-    the failback of EVS1 included.
+    Constraints: EVS1 must not fail back to the newly restored node. When the recovery is complete, restore
+    the original failback policy.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, prefers NODE1, fails back immediately" }
-  - { label: Backup, value: "Start, All Programs, Accessories, System Tools, Backup, on each node" }
-  - { label: Medium, value: "a tape; every backup gets a new one" }
-  - { label: Spare part, value: "a system disk, in the wiring list once the old one is dead" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, preferred owner NODE1, immediate failback" }
+  - label: Backup utility
+    value: Start > All Programs > Accessories > System Tools > Backup (on each node)
+  - { label: Backup media, value: "One new tape per backup" }
+  - { label: Spare part, value: "System disk (available in the wiring list after the old disk fails)" }
 objectives:
   backups:
-    title: Both nodes have a complete set for Automated System Recovery
+    title: Create an ASR backup set for each node
     hints:
-      - The set has two halves. Which of them is written first, and what does Backup ask for afterwards?
       - >-
-        Open Backup on each node, go to “Advanced Mode” and start the Automated System Recovery Wizard. The two backups may
-        run at the same time. Beware of a file on drive C.
-      - - "On NODE1 and on NODE2: “Start”, “All Programs”, “Accessories”, “System Tools”, “Backup”; “Advanced Mode”; Automated System Recovery Wizard; Next; Tape; Next; Finish."
-        - Wait until the backup is done and answer OK when the floppy is asked for.
-        - "If the question was missed: “Tools”, “Write the ASR Floppy”."
+        An ASR backup set has two parts. After the backup finishes, you are prompted to create the second
+        part.
+      - >-
+        On each node, open Backup, select “Advanced Mode”, and start the Automated System Recovery Wizard. You
+        can run both backups at the same time. Do not save the backups on drive C.
+      - - On each node, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”.
+        - >-
+          Select “Advanced Mode” > “Automated System Recovery Wizard”. Select “Tape” as the destination and
+          complete the wizard.
+        - Wait for the backup to finish. When you are prompted for a floppy disk, select OK.
+        - If you missed the prompt, select “Tools” > “Write the ASR Floppy”.
   survive:
-    title: A system disk has died and the users have mail again
+    title: Survive a system disk failure
     hints:
-      - Let time pass. The cluster does this by itself.
-      - Watch in Cluster Administrator on the other node how it takes EVS1 over.
-      - If both nodes and EVS1 were online before, nothing is left to do here but to wait.
+      - Wait for the disk to fail. The cluster handles the failover automatically.
+      - Open Cluster Administrator on the surviving node and watch EVS1 fail over.
+      - If both nodes and EVS1 were online before the failure, no action is required.
   redundancy:
-    title: "{hit:disk-dead|The failed node} is back in the cluster"
+    title: Restore {hit:disk-dead|the failed node} from backup
     hints:
-      - What would EVS1 do at the moment at which its preferred owner joins again? Settle that first.
+      - Before you begin, consider what will happen to EVS1 when its preferred owner rejoins the cluster.
       - >-
-        On the surviving node set “Prevent failback” on EVS1. Turn the failed server off, replace its system disk, turn it on,
-        and open its screen: Setup starts from the CD.
-      - - In the wiring list hold the power button of {hit:disk-dead|the failed server}, choose “New system disk” and press its power button.
-        - "On its screen: insert the CD, F2, choose the floppy, ENTER, choose the tape, ENTER."
-        - After three quarters of an hour it starts by itself and joins the cluster.
+        On the surviving node, select “Prevent failback” for EVS1. Turn off the failed server and replace its
+        system disk. Then turn it on, open its screen, and start Setup from the CD.
+      - - In the EVS1 properties, select “Prevent failback” on the “Failback” tab.
+        - >-
+          In the wiring list, hold the power button to turn off {hit:disk-dead|the failed server}. Select
+          “Replace system disk”, and then turn the server back on.
+        - >-
+          On the server's screen, boot from the CD and press F2. Select the floppy disk and press Enter. Then
+          select the tape and press Enter.
+        - >-
+          Wait about 45 minutes for the restore to finish. The server restarts and rejoins the cluster
+          automatically.
   policy:
-    title: EVS1 may fail back again
+    title: Re-enable failback for EVS1
     hints:
-      - What was changed for the time of the repair?
-      - Open the properties of EVS1 in Cluster Administrator, tab “Failback”.
-      - - Set “Allow failback”, “Immediately”.
-        - EVS1 stays where it is; the next time that NODE1 comes up it goes home.
+      - Which setting did you change temporarily for the repair?
+      - In Cluster Administrator, open the EVS1 properties and select the “Failback” tab.
+      - - Select “Allow failback” and “Immediately”.
+        - Leave EVS1 on its current node. The group will fail back the next time NODE1 joins the cluster.
 lessons:
-  - A set for Automated System Recovery is a medium and a floppy. Without the floppy the medium is of no use, and a floppy without its medium neither.
-  - A backup on the disk that it is made against is no backup.
-  - Recovery brings back Windows, the programs and the node's place in the cluster. What happened in the cluster meanwhile, the node learns when it joins. Databases need a backup of their own.
-  - Prevent failback while a node is being restored, and allow it again afterwards. Otherwise the cluster moves the users at the very moment at which you trust the node least.
+  - >-
+    An ASR backup set consists of the backup media and a matching floppy disk. You need both to restore a
+    node.
+  - Do not store a backup on the disk that you are backing up. If the disk fails, you also lose the backup.
+  - >-
+    ASR restores Windows, installed applications, and cluster membership. The node receives the current
+    cluster configuration when it rejoins. Exchange databases require a separate backup.
+  - >-
+    Prevent failback while you restore a node, and re-enable it afterward. Otherwise, the cluster moves users
+    to the restored node before you can verify that it is healthy.

@@ -1,4 +1,4 @@
-# A second Exchange virtual server, on NODE2 of four, with disk T (E-24 to E-31); it follows first-evs.
+# Creates EVS2 with disk T on NODE2 of a four-node cluster (E-24 to E-31). Apply after first-evs.
 steps:
   - { do: { type: createGroup, group: EVS2, description: "", preferredOwners: [] } }
   - do:

@@ -1,4 +1,4 @@
-# Exchange 2000 on NODE1, which the trainee's Setup upgrades (E-77).
+# Installs Exchange 2000 on NODE1 for the trainee to upgrade (E-77).
 steps:
   - patience: 30m
     do:

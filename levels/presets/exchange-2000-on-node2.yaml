@@ -1,4 +1,4 @@
-# Exchange 2000 on NODE2, which the trainee's Setup upgrades (E-77).
+# Installs Exchange 2000 on NODE2 for the trainee to upgrade (E-77).
 steps:
   - patience: 1h
     do:

@@ -1,4 +1,4 @@
-# Exchange Setup on NODE1, the first (E-39a).
+# Installs Exchange on NODE1, before the other nodes (E-39a).
 steps:
   - patience: 30m
     do:

@@ -1,4 +1,4 @@
-# Exchange Setup on NODE2, after NODE1 (E-39a).
+# Installs Exchange on NODE2 after Setup finishes on NODE1 (E-39a).
 steps:
   - patience: 1h
     do:

@@ -1,4 +1,4 @@
-# Exchange Setup on NODE3, after the others (E-39a).
+# Installs Exchange on NODE3 after Setup finishes on the other nodes (E-39a).
 steps:
   - patience: 1h
     do:

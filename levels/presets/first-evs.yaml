@@ -1,4 +1,4 @@
-# The first Exchange virtual server, online (E-24 to E-31).
+# Creates the first Exchange Virtual Server and brings it online (E-24 to E-31).
 steps:
   - do: { type: createGroup, group: EVS1, description: First Exchange virtual server, preferredOwners: [] }
   - do:

@@ -1,4 +1,4 @@
-# Addresses (W-28 to W-39) and the service account of four nodes that are switched on; no disks.
+# Sets up IP addresses (W-28 to W-39) and the service account for four running nodes. Does not prepare disks.
 steps:
   - patience: 20m
     do:

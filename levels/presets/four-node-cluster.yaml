@@ -1,4 +1,4 @@
-# A cluster of four nodes, MSDTC, and Exchange on each node, one after the other (E-34, E-39a).
+# Creates a four-node cluster with MSDTC and installs Exchange on one node at a time (E-34, E-39a).
 steps:
   - patience: 30m
     do:

@@ -1,4 +1,4 @@
-# Addresses (W-28 to W-39), four shared disks and the service account of four nodes that are switched on.
+# Sets up IP addresses (W-28 to W-39), four shared disks, and the service account for four running nodes.
 steps:
   - patience: 20m
     do:

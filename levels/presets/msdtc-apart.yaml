@@ -1,4 +1,5 @@
-# MSDTC in the Cluster Group, on disk T, which is only for it (E-34): nothing but the quorum stands on the quorum disk (Q-6).
+# Creates MSDTC in the Cluster Group on dedicated disk T (E-34), so the quorum disk holds only the quorum
+# (Q-6).
 steps:
   - { patience: 30m, do: { type: initialiseDisk, node: NODE1, disk: 3 } }
   - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 3, fileSystem: NTFS, label: Transactions, letter: T } }

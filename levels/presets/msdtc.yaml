@@ -1,4 +1,4 @@
-# MSDTC in the Cluster Group, on the quorum disk (E-34).
+# Create MSDTC in the Cluster Group, on the quorum disk (E-34).
 steps:
   - patience: 30m
     do:

@@ -1,4 +1,5 @@
-# A cluster of one node with a local quorum (T-1, Q-1), its networks in order, MSDTC on disk Q, which is no quorum yet.
+# Creates a single-node cluster with a local quorum (T-1, Q-1) and configures its networks. MSDTC uses disk Q,
+# which is not yet the quorum disk.
 steps:
   - patience: 30m
     do:

@@ -1,4 +1,4 @@
-# A majority node set of four nodes in two pairs, each with disks of its own (T-3, T-4); MSDTC and Exchange.
+# Creates a four-node majority node set with MSDTC and Exchange. Each node pair has its own disks (T-3, T-4).
 steps:
   - { do: { type: initialiseDisk, node: NODE1, disk: 1 } }
   - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 1, fileSystem: NTFS, label: Transactions, letter: T } }

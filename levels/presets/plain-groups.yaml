@@ -1,4 +1,4 @@
-# Three virtual servers of a plain service each, on NODE2 to NODE4: no rule of Exchange counts for them (G-23).
+# Creates three generic virtual servers on NODE2 to NODE4. Exchange limits do not apply to them (G-23).
 steps:
   - { do: { type: createGroup, group: STOCK, description: "", preferredOwners: [] } }
   - do:

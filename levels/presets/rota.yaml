@@ -1,4 +1,4 @@
-# The virtual server of another plain service, on NODE1 (G-23); it follows plain-groups.
+# Creates another generic virtual server on NODE1 (G-23). Apply after plain-groups.
 steps:
   - { do: { type: createGroup, group: ROTA, description: "", preferredOwners: [] } }
   - do:

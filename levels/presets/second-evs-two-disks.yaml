@@ -1,4 +1,4 @@
-# A second Exchange virtual server on NODE2, with two disks of its own (E-24 to E-31, E-65).
+# Creates a second Exchange Virtual Server with two dedicated disks on NODE2 (E-24 to E-31, E-65).
 steps:
   - { do: { type: initialiseDisk, node: NODE2, disk: 3 } }
   - { do: { type: initialiseDisk, node: NODE2, disk: 4 } }

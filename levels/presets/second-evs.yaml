@@ -1,4 +1,4 @@
-# A second Exchange virtual server, on NODE2 and disk T (E-24 to E-31, E-65).
+# Creates a second Exchange Virtual Server with disk T on NODE2 (E-24 to E-31, E-65).
 steps:
   - { patience: 30m, do: { type: initialiseDisk, node: NODE1, disk: 3 } }
   - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 3, fileSystem: NTFS, label: EVS2, letter: T } }

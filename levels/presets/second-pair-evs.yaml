@@ -1,4 +1,4 @@
-# The virtual server of the second pair, on NODE3 and a disk that only this pair sees.
+# Creates the second pair's virtual server on NODE3, using a disk that only this pair can access.
 steps:
   - { do: { type: createGroup, group: EVS2, description: "", preferredOwners: [] } }
   - do:

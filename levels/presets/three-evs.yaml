@@ -1,4 +1,4 @@
-# Three virtual servers on the first three of four nodes, the fourth stands by (E-24 to E-31, E-61).
+# Creates three virtual servers on NODE1 to NODE3 and leaves NODE4 passive (E-24 to E-31, E-61).
 steps:
   - { do: { type: createGroup, group: EVS1, description: "", preferredOwners: [] } }
   - do:

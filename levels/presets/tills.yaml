@@ -1,4 +1,4 @@
-# One more virtual server of a plain service, on NODE3 (G-23); it follows plain-groups.
+# Creates another generic virtual server on NODE3 (G-23). Apply after plain-groups.
 steps:
   - { do: { type: createGroup, group: TILLS, description: "", preferredOwners: [] } }
   - do:

@@ -1,6 +1,6 @@
-# The cluster of both nodes; the private network carries the cluster alone and comes first (W-1, W-38).
+# Creates a two-node cluster. The private network is internal-only and has the highest priority (W-1, W-38).
 steps:
-  # The cluster.
+  # Create the cluster.
   - patience: 30m
     do:
       type: createCluster

@@ -1,6 +1,6 @@
-# Addresses (W-28 to W-39), shared disks and the service account of two nodes that are switched on.
+# Sets up IP addresses (W-28 to W-39), shared disks, and the service account for two running nodes.
 steps:
-  # Windows: addresses (W-28 to W-39), disks, the service account.
+  # Configure the IP addresses (W-28 to W-39), shared disks, and service account.
   - patience: 20m
     do:
       type: configureConnection
