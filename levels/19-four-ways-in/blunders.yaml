@@ -1,16 +1,16 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The service is enabled where the server runs now, and nowhere else.
+  # Enables the POP3 service only on the active node.
   - id: enables-one-node
     leaveOut: [there]
     expect: { outcome: lost, unmet: [again] }
 
-  # What browsers need was seen to on one node, and nowhere else (E-75).
+  # Leaves the passive node without an SSL certificate (E-75).
   - id: forgets-the-certificate
     leaveOut: [certificate]
     expect: { outcome: lost, unmet: [again] }
 
-  # Mail from outside is forgotten until somebody rings.
+  # Overlooks inbound email until a user complains.
   - id: forgets-the-senders
     leaveOut: [smtp]
     insert:

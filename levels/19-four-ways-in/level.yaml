@@ -31,7 +31,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths, a heartbeat cable of its own: the wiring is as it should be.
+# The cluster has two power feeds, two storage paths and a dedicated heartbeat cable.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -68,7 +68,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Yesterday browsers were told to come by SSL, which was tried on NODE1 (E-75); then somebody took the SMTP instance offline for a test and went home.
+# SSL was made mandatory yesterday but tested only on NODE1 (E-75). The SMTP resource was then left offline
+# after a test.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:

@@ -1,4 +1,5 @@
-# Mail from outside first, since it concerns everybody; then POP3, on both nodes (E-18, E-23, E-66), and the certificate that NODE2 lacks (E-75).
+# Restore inbound email first, because it affects all users. Then enable POP3 on both nodes (E-18, E-23, E-66)
+# and install the missing certificate on NODE2 (E-75).
 steps:
   - { name: smtp, do: { type: onlineResource, resource: SMTP Virtual Server Instance - (EVS1) } }
   - { name: here, do: { type: setServiceStartType, node: NODE1, service: POP3Svc, startType: manual } }

@@ -1,46 +1,81 @@
-title: Vier Wege hinein
-summary: Outlook geht, also scheint alles gut. Wer über POP3 kommt und wer von außen schreibt, sieht das anders. Öffnen Sie jeden Weg, und halten Sie ihn offen, wenn ein Knoten hängt.
+title: Clientprotokolle konfigurieren
+summary: >-
+  Outlook funktioniert, POP3 und der Empfang externer E-Mails dagegen nicht. Sorgen Sie dafür, dass alle
+  Protokolle verfügbar sind, auch nach einem Failover.
 briefing:
   - >-
-    Dienstag, acht Uhr. EVS1 wurde gestern Abend übergeben, und wer Outlook hat, ist zufrieden. Dreißig Leute im Außendienst
-    holen ihre Mail über POP3 und bekommen nichts; und seit gestern ist von außen nicht eine Nachricht angekommen.
+    Situation: Es ist Dienstag, 8:00 Uhr. EVS1 wurde gestern Abend in Betrieb genommen. Outlook
+    funktioniert, aber 30 Außendienstmitarbeiter können ihre E-Mails nicht über POP3 abrufen. Außerdem sind
+    seit gestern keine externen E-Mails eingegangen.
   - >-
-    Die Tafel am Rand zeigt, wie viele Benutzer jeder Art an ihr Postfach kommen. Wer im Cachemodus arbeitet, liest an einer
-    Kopie weiter, wenn der Server fort ist; eine Minute ohne ihn zählt dann weniger. Mail, die draußen wartet, zählt ein wenig für alle.
+    Aufgabe: Stellen Sie alle Protokolle zur Verfügung. Da einer der Server schon einmal nicht mehr reagiert
+    hat, müssen die Protokolle auch nach einem Failover funktionieren. Das gilt ebenso für Outlook Web
+    Access, dessen 60 Benutzer seit gestern SSL verwenden müssen. Der Bereich Clientzugriff zeigt für jeden
+    Clienttyp, wie viele Benutzer auf ihr Postfach zugreifen können.
   - >-
-    Öffnen Sie alle Wege. Sorgen Sie dann dafür, dass sie auch auf dem anderen Knoten offen sind, auch für die sechzig Leute mit
-    Browser, die seit gestern über SSL kommen müssen: Einer der Server hat schon einmal gehangen.
+    Vorgaben: Solange externe E-Mails nicht zugestellt werden, fällt für alle Benutzer eine geringe
+    Ausfallzeit an. Bei Benutzern im Cachemodus wird ein Ausfall schwächer gewichtet, weil sie die lokale
+    Kopie ihres Postfachs weiterhin lesen können.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S, auf NODE1" }
   - { label: Benutzer, value: "120 Outlook, 90 Outlook im Cachemodus, 60 Outlook Web Access, 30 POP3" }
 objectives:
   ways:
-    title: Jeder Benutzer hat einen Weg zum Postfach, und Mail kommt herein
+    title: Clientzugriff und E-Mail-Empfang wiederherstellen
     hints:
-      - Sehen Sie die Ressourcen der Gruppe EVS1 durch. Welche ist offline, und welche Art von Instanz fehlt ganz?
-      - SMTP muss nur online geschaltet werden. Eine POP3-Instanz entsteht nicht von selbst, und ihr Dienst ist auf jedem Knoten deaktiviert, bis jemand das ändert.
-      - - Schalten Sie SMTP Virtual Server Instance - (EVS1) online.
-        - Stellen Sie unter Dienste auf NODE1 und auf NODE2 Microsoft Exchange POP3 auf Manuell.
-        - Legen Sie dann in EVS1 eine neue Ressource vom Typ Microsoft Exchange POP3 Server Instance an, die von EVS1 System Attendant abhängt, und schalten Sie sie online.
-  survive:
-    title: EVS1 übersteht einen Knoten, der hängt
-    hints:
-      - Das macht der Cluster allein, wenn man ihn lässt.
-      - "Warten Sie. Fragen Sie sich inzwischen, was dem anderen Knoten fehlt: Dienste, die starten, und was SSL braucht."
-      - - Lassen Sie die Zeit 60fach vergehen, bis der Pager läutet.
-        - Die Gruppe geht auf dem anderen Knoten online.
-  again:
-    title: Auch auf dem anderen Knoten ist jeder Weg offen
-    hints:
-      - Einstellungen von Diensten gehören zum Computer und ziehen nicht mit der Gruppe um. Zertifikate ebenso wenig.
       - >-
-        Sehen Sie unter Dienste auf dem Knoten nach, der EVS1 jetzt betreibt, wie Microsoft Exchange POP3 startet, und im
-        Exchange-System-Manager in den Eigenschaften des virtuellen HTTP-Servers von EVS1 unter Zugriff, welcher Knoten ein Zertifikat hat.
-      - - Stellen Sie Microsoft Exchange POP3 auf diesem Knoten auf Manuell und schalten Sie die POP3-Ressource von EVS1 online.
-        - Öffnen Sie am Bildschirm dieses Knotens den Exchange-System-Manager, EVS1, „Protokolle“, „HTTP“, „Virtueller Exchange-Server“, „Eigenschaften“, „Zugriff“, und drücken Sie die Schaltfläche für sein Zertifikat.
+        Prüfen Sie die Ressourcen der Gruppe EVS1. Welche Ressource ist offline, und für welches Protokoll
+        fehlt eine Ressource?
+      - >-
+        Die SMTP-Ressource müssen Sie nur online schalten. Für POP3 müssen Sie die Ressource manuell
+        erstellen und den Dienst aktivieren, der standardmäßig auf allen Knoten deaktiviert ist.
+      - - Schalten Sie in der Clusterverwaltung die Ressource SMTP Virtual Server Instance - (EVS1) online.
+        - >-
+          Öffnen Sie auf beiden Knoten die Konsole „Dienste“, und legen Sie für Microsoft Exchange POP3 den
+          Starttyp „Manuell“ fest.
+        - >-
+          Erstellen Sie in der Gruppe EVS1 eine Ressource vom Typ „Microsoft Exchange-POP3-Serverinstanz“,
+          die von EVS1 System Attendant abhängt. Schalten Sie die neue Ressource online.
+  survive:
+    title: Serverausfall überstehen
+    hints:
+      - >-
+        Wenn der aktive Knoten nicht mehr reagiert, führt der Cluster automatisch ein Failover von EVS1 aus.
+      - >-
+        Prüfen Sie in der Zwischenzeit, ob der passive Knoten die erforderlichen Dienste starten kann und
+        für SSL eingerichtet ist.
+      - - Lassen Sie die Simulation mit 60-facher Geschwindigkeit laufen, bis der Pager einen Alarm meldet.
+        - Warten Sie, bis die Gruppe auf dem anderen Knoten online ist.
+  again:
+    title: Alle Protokolle nach dem Failover verfügbar halten
+    hints:
+      - >-
+        Diensteinstellungen und Zertifikate werden auf jedem Knoten lokal gespeichert. Bei einem Failover
+        werden sie nicht übertragen.
+      - >-
+        Prüfen Sie auf dem jetzt aktiven Knoten den Starttyp des Dienstes Microsoft Exchange POP3. Öffnen
+        Sie dann im Exchange-System-Manager die Eigenschaften des virtuellen HTTP-Servers. Die Registerkarte
+        „Zugriff“ zeigt, auf welchen Knoten ein Zertifikat installiert ist.
+      - - >-
+          Legen Sie auf dem aktiven Knoten für Microsoft Exchange POP3 den Starttyp „Manuell“ fest, und
+          schalten Sie die POP3-Ressource online.
+        - >-
+          Öffnen Sie auf demselben Knoten den Exchange-System-Manager, und erweitern Sie EVS1 > „Protokolle“
+          > „HTTP“.
+        - >-
+          Öffnen Sie die Eigenschaften von „Virtueller Exchange-Server“. Klicken Sie auf der Registerkarte
+          „Zugriff“ auf die Schaltfläche für das Zertifikat dieses Knotens.
 lessons:
-  - Exchange 2003 legt nur für SMTP und HTTP Instanzen an. POP3 und IMAP4 kommen von Hand dazu, wo man sie will.
-  - Was Setup deaktiviert lässt, ist auf jedem Knoten deaktiviert. Die Probe ist ein Umzug, nicht der Blick auf einen Knoten.
-  - Ein Zertifikat gehört zur Website eines Knotens. Ein Server, der SSL verlangt, braucht auf jedem eines.
-  - Ein EVS, der online ist, dient damit noch nicht allen. Fragen Sie, auf welchem Weg die Benutzer kommen.
+  - >-
+    Exchange Server 2003 erstellt nur für SMTP und HTTP Protokollressourcen. Ressourcen für POP3 und IMAP4
+    müssen Sie bei Bedarf manuell hinzufügen.
+  - >-
+    Wenn Sie einen standardmäßig deaktivierten Exchange-Dienst benötigen, müssen Sie ihn auf jedem Knoten
+    aktivieren. Testen Sie die Konfiguration, indem Sie die Gruppe verschieben.
+  - >-
+    Ein Zertifikat gilt nur für die Website des Knotens, auf dem es installiert ist. Wenn ein virtueller
+    Server SSL erfordert, benötigt jeder Knoten ein Zertifikat.
+  - >-
+    Ein virtueller Exchange-Server kann online und dennoch für manche Benutzer nicht erreichbar sein. Testen
+    Sie daher alle Protokolle, die Ihre Clients verwenden.

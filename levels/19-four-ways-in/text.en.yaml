@@ -1,46 +1,72 @@
-title: Four ways in
-summary: Outlook works, so all seems well. Those who come by POP3 and those who write from outside see it differently. Open every way, and keep it open when a node hangs.
+title: Configure client protocols
+summary: >-
+  Outlook works, but POP3 and inbound email do not. Make every protocol available, both before and after a
+  failover.
 briefing:
   - >-
-    Tuesday, eight o'clock. EVS1 was handed over last night and everybody with Outlook is content. Thirty people of the field
-    service fetch their mail by POP3 and get nothing; and since yesterday not one message has come in from outside.
+    Situation: It is 8:00 AM on Tuesday, and EVS1 went into production last night. Outlook works, but 30
+    field employees cannot retrieve their email over POP3. In addition, no external email has arrived since
+    yesterday.
   - >-
-    The panel at the side shows how many of each kind of user can reach their mailboxes. Who works in cached mode reads on
-    from a copy when the server is away, so a minute without it counts less; mail that waits outside counts a little for everybody.
+    Task: Make all protocols available. One of the servers has stopped responding in the past, so every
+    protocol must also work after a failover. This includes Outlook Web Access, which has 60 users and has
+    required SSL since yesterday. The Client access panel shows how many users of each client type can
+    access their mailboxes.
   - >-
-    Open all ways. Then see to it that they are open on the other node too, for the sixty people with a browser as well, who since
-    yesterday must come by SSL: one of the servers has hung before.
+    Constraints: Delayed inbound email counts as a small amount of downtime for every user. An outage counts
+    as partial downtime for users in cached mode, because they can still read a local copy of their mailbox.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, disk S, on NODE1" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, on NODE1" }
   - { label: Users, value: "120 Outlook, 90 Outlook in cached mode, 60 Outlook Web Access, 30 POP3" }
 objectives:
   ways:
-    title: Every user has a way to the mailbox, and mail comes in
+    title: Restore client access and inbound email
     hints:
-      - Look through the resources of the group EVS1. Which is offline, and which kind of instance is not there at all?
-      - SMTP has only to be brought online. A POP3 instance is not made by itself, and its service is disabled on each node until somebody changes that.
-      - - Bring SMTP Virtual Server Instance - (EVS1) online.
-        - In Services on NODE1 and on NODE2 set Microsoft Exchange POP3 to Manual.
-        - Then create a new resource of the type Microsoft Exchange POP3 Server Instance in EVS1 that depends on EVS1 System Attendant, and bring it online.
-  survive:
-    title: EVS1 comes through a node that hangs
-    hints:
-      - The cluster does that by itself, if you let it.
-      - "Wait. Meanwhile ask yourself what the other node lacks: services that start, and what SSL needs."
-      - - Let time pass at 60 times until the pager rings.
-        - The group comes online on the other node.
-  again:
-    title: Every way is open on the other node too
-    hints:
-      - Settings of services belong to a computer and do not move with the group. Neither do certificates.
       - >-
-        See in Services of the node that runs EVS1 now how Microsoft Exchange POP3 starts, and in Exchange System Manager, HTTP virtual
-        server of EVS1, Properties, Access, which node has a certificate.
-      - - Set Microsoft Exchange POP3 to Manual on that node and bring the POP3 resource of EVS1 online.
-        - Open Exchange System Manager at the screen of that node, EVS1, “Protocols”, “HTTP”, “Exchange Virtual Server”, “Properties”, “Access”, and press the button for its certificate.
+        Review the resources in the EVS1 group. Which resource is offline, and which protocol has no
+        resource?
+      - >-
+        The SMTP resource only needs to be brought online. For POP3, you must create the resource manually
+        and enable the service, which is disabled by default on every node.
+      - - In Cluster Administrator, bring SMTP Virtual Server Instance - (EVS1) online.
+        - On both nodes, open Services and set the startup type of Microsoft Exchange POP3 to “Manual”.
+        - >-
+          In the EVS1 group, create a Microsoft Exchange POP3 Server Instance resource that depends on EVS1
+          System Attendant. Bring the new resource online.
+  survive:
+    title: Survive a server failure
+    hints:
+      - When the active node stops responding, EVS1 fails over automatically.
+      - >-
+        While you wait, check that the passive node can start the required services and is set up for SSL.
+      - - Run the simulation at 60× speed until you receive a pager alert.
+        - Wait for the group to come online on the other node.
+  again:
+    title: Keep all protocols available after failover
+    hints:
+      - Service settings and certificates are stored on each node. They do not fail over with the group.
+      - >-
+        On the node that now hosts EVS1, check the startup type of the Microsoft Exchange POP3 service.
+        Then, in Exchange System Manager, open the properties of the HTTP virtual server. The “Access” tab
+        shows which nodes have a certificate.
+      - - >-
+          On the active node, set the startup type of Microsoft Exchange POP3 to “Manual”, and then bring
+          the POP3 resource online.
+        - On the same node, open Exchange System Manager and expand EVS1 > “Protocols” > “HTTP”.
+        - >-
+          Right-click “Exchange Virtual Server” and select “Properties”. On the “Access” tab, click the
+          certificate button for this node.
 lessons:
-  - Exchange 2003 makes instances for SMTP and HTTP only. POP3 and IMAP4 are added by hand where they are wanted.
-  - What Setup leaves disabled is disabled on every node. The test is a move, not a look at one node.
-  - A certificate belongs to the web site of one node. A server that demands SSL needs one on each.
-  - An EVS that is online is not yet a service to everybody. Ask by which way the users come in.
+  - >-
+    Exchange Server 2003 creates protocol resources only for SMTP and HTTP. If you need POP3 or IMAP4, you
+    must add the resource manually.
+  - >-
+    If you need a service that Exchange Setup leaves disabled, enable it on every node. Move the group to
+    each node to test the configuration.
+  - >-
+    A certificate applies only to the website on the node where it is installed. If a virtual server
+    requires SSL, install a certificate on every node.
+  - >-
+    An Exchange Virtual Server can be online and still be unavailable to some users. Test every protocol
+    that your clients use.

@@ -1,11 +1,11 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # One door is a door, until it jams.
+  # Configures only one host, which is a single point of failure.
   - id: one-host-only
     leaveOut: [second]
     expect: { outcome: lost, unmet: [again] }
 
-  # The second host is added when the first has gone.
+  # Adds the second host only after the first has failed.
   - id: second-host-late
     leaveOut: [second]
     insert:
@@ -26,7 +26,7 @@ blunders:
             do: { type: addNlbHost, node: WEB2, adapter: nic1, priority: 2, initialState: started }
     expect: { outcome: won }
 
-  # The same priority twice is refused, and somebody thinks for a while.
+  # Tries to add a host with a duplicate priority, which is rejected.
   - id: same-priority
     insert:
       - after: cluster
@@ -34,7 +34,7 @@ blunders:
           - { do: { type: addNlbHost, node: WEB2, adapter: nic1, priority: 1, initialState: started } }
     expect: { outcome: won, refused: nlb.priorityTaken }
 
-  # The rules leave out the port of the browsers, and it takes a minute to see it.
+  # Blocks the HTTPS port in the port rules and notices a minute later.
   - id: port-forgotten
     insert:
       - after: cluster

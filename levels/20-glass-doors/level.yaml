@@ -34,7 +34,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths, a heartbeat cable of its own: the wiring is as it should be.
+# The cluster has two power feeds, two storage paths and a dedicated heartbeat cable.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -79,7 +79,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# The cluster behind is done; the front-end servers have their addresses and nothing that joins them.
+# The back-end cluster is complete. Only WEB1 has a static IP address, and there is no NLB cluster yet.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:

@@ -1,4 +1,4 @@
-# An address for the second server, then the cluster of both (L-58, B-15, B-20).
+# Assign a static IP address to WEB2, and then create an NLB cluster with both hosts (L-58, B-15, B-20).
 steps:
   - name: second
     do:

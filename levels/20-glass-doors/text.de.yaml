@@ -1,42 +1,69 @@
-title: Glastüren
-summary: Hundert Menschen lesen ihre Mail im Browser. Stellen Sie zwei Front-End-Server hinter eine Adresse, sodass es gleich ist, welcher von beiden da ist.
+title: Lastenausgleich für OWA einrichten
+summary: >-
+  Betreiben Sie zwei Front-End-Server unter einer gemeinsamen IP-Adresse, damit Outlook Web Access (OWA)
+  auch beim Ausfall eines Servers verfügbar bleibt.
 briefing:
   - >-
-    Donnerstag, dreizehn Uhr. Der Cluster mit EVS1 ist fertig, und alle mit Outlook arbeiten. Hundert Menschen benutzen Outlook
-    Web Access, und was sie eingeben, ist mail.corp.example. Unter diesem Namen antwortet noch niemand.
+    Situation: Es ist Donnerstag, 13:00 Uhr. EVS1 läuft im Cluster, und die Outlook-Benutzer können auf ihre
+    Postfächer zugreifen. Weitere 100 Benutzer benötigen Outlook Web Access unter mail.corp.example. Unter
+    dieser Adresse ist aber noch kein Server erreichbar.
   - >-
-    WEB1 und WEB2 sind Front-End-Server: Sie reichen Anfragen an EVS1 weiter und haben selbst keine Mail. Ein Servercluster taugt
-    für sie nicht. Der Netzwerklastenausgleich teilt die Verbindungen auf beide auf und merkt in Sekunden, wenn einer verstummt.
+    Aufgabe: Erstellen Sie einen Netzwerklastenausgleich-Cluster (NLB-Cluster) mit den Hosts WEB1 und WEB2.
+    NLB verteilt die Verbindungen auf die Hosts und erkennt den Ausfall eines Hosts innerhalb von Sekunden.
   - >-
-    Legen Sie den Lastenausgleichscluster an und nehmen Sie beide auf. WEB1 ist der ältere und hat schon einmal gehangen.
+    Vorgaben: WEB1 und WEB2 sind Front-End-Server, die Anforderungen an EVS1 weiterleiten und selbst keine
+    Postfächer enthalten. Ein Servercluster eignet sich für diese Rolle nicht. Verlassen Sie sich nicht
+    allein auf den älteren Server WEB1, denn er hat schon einmal nicht mehr reagiert.
 plan:
-  - { label: Lastenausgleichscluster, value: "mail.corp.example, 10.1.0.50, Maske 255.255.0.0, Unicast" }
+  - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Maske 255.255.0.0, Unicast" }
   - { label: WEB1, value: "NIC1, 10.1.0.51, Priorität 1" }
-  - { label: WEB2, value: "NIC1, 10.1.0.52, Maske 255.255.0.0, Gateway 10.1.0.1, DNS 10.1.0.10, Priorität 2" }
-  - { label: Portregeln, value: "80 und 443, TCP, mehrere Hosts, Affinität einfach" }
+  - label: WEB2
+    value: NIC1, 10.1.0.52, Maske 255.255.0.0, Gateway 10.1.0.1, DNS 10.1.0.10, Priorität 2
+  - { label: Portregeln, value: "TCP-Ports 80 und 443, mehrere Hosts, einfache Affinität" }
 objectives:
   doors:
-    title: Wer mit dem Browser kommt, erreicht sein Postfach
+    title: Outlook Web Access bereitstellen
     hints:
-      - Die Adapter brauchen statische Adressen, bevor ihre Last verteilt werden kann. Einer von beiden hat keine.
-      - Im Netzwerklastenausgleich-Manager beginnt ein neuer Cluster mit seiner eigenen Adresse; der erste Host kommt am Ende des Assistenten, der zweite mit „Host hinzufügen“.
-      - - Stellen Sie auf WEB2 unter Netzwerkverbindungen die Adresse von NIC1 ein.
-        - Öffnen Sie auf WEB1 den Netzwerklastenausgleich-Manager, wählen Sie Cluster, Neu, geben Sie Adresse und vollständigen Internetnamen ein, gehen Sie weiter bis Verbinden, geben Sie WEB1 ein, wählen Sie die Verbindung, Priorität 1, Fertig stellen.
-        - Dann „Cluster“, „Host hinzufügen“, WEB2, Priorität 2.
+      - >-
+        Für NLB benötigt jeder Host eine statische IP-Adresse. Auf einem der beiden Server fehlt sie noch.
+      - >-
+        Erstellen Sie den Cluster im Netzwerklastenausgleich-Manager. Im Assistenten geben Sie zuerst die
+        Cluster-IP-Adresse und zuletzt den ersten Host an. Den zweiten Host nehmen Sie mit „Host hinzufügen“
+        auf.
+      - - Öffnen Sie auf WEB2 die Netzwerkverbindungen, und weisen Sie NIC1 die statische IP-Adresse zu.
+        - >-
+          Öffnen Sie auf WEB1 den Netzwerklastenausgleich-Manager, und wählen Sie „Cluster“ > „Neu“. Geben
+          Sie die Cluster-IP-Adresse und den vollständigen Internetnamen ein.
+        - >-
+          Geben Sie auf der Seite „Verbinden“ WEB1 ein, und wählen Sie dessen Netzwerkverbindung aus. Legen
+          Sie dann die Priorität 1 fest, und klicken Sie auf „Fertig stellen“.
+        - Wählen Sie „Cluster“ > „Host hinzufügen“, und fügen Sie WEB2 mit der Priorität 2 hinzu.
   survive:
-    title: Ein Front-End-Server hängt
+    title: Ausfall eines Front-End-Servers überstehen
     hints:
-      - Die Hosts senden einander jede Sekunde ein Taktsignal.
-      - Bleiben fünf aus, einigen sie sich neu, ohne den Stummen.
-      - Lassen Sie die Zeit 60fach vergehen, bis der Pager läutet, und sehen Sie auf die Tafel der Wege zur Mail.
+      - NLB-Hosts tauschen jede Sekunde Taktsignale aus.
+      - >-
+        Wenn fünf Taktsignale eines Hosts ausbleiben, beginnt die Konvergenz, und die übrigen Hosts
+        übernehmen seine Last.
+      - >-
+        Lassen Sie die Simulation mit 60-facher Geschwindigkeit laufen, bis der Pager einen Alarm meldet.
+        Beobachten Sie dann den Bereich Clientzugriff.
   again:
-    title: Die Browser machen mit dem anderen Server weiter
+    title: Outlook Web Access über den zweiten Host verfügbar halten
     hints:
-      - Gibt es einen anderen Host?
-      - Sehen Sie im Netzwerklastenausgleich-Manager nach, welche Hosts zusammengeführt sind.
-      - - Nehmen Sie WEB2 mit „Cluster“, „Host hinzufügen“ auf.
-        - Er muss eingeschaltet sein, mit statischer Adresse und eigener Priorität.
+      - Enthält der NLB-Cluster einen zweiten Host?
+      - Prüfen Sie im Netzwerklastenausgleich-Manager, welche Hosts den Status „Zusammengeführt“ haben.
+      - - Stellen Sie sicher, dass WEB2 eingeschaltet ist und eine statische IP-Adresse hat.
+        - >-
+          Wählen Sie „Cluster“ > „Host hinzufügen“, und fügen Sie WEB2 mit einer eindeutigen Priorität hinzu.
 lessons:
-  - Front-End-Server gehören in einen Lastenausgleichscluster, Postfachserver in einen Servercluster, und beides nie auf einen Computer.
-  - Jeder Host hat dieselben Portregeln und eine eigene Priorität. Für beides sorgt der Manager.
-  - Ein stummer Host kostet etwa zehn Sekunden und nur seinen Anteil der Benutzer. Ein Webdienst, der hängt, während der Host lebt, fällt nicht auf.
+  - >-
+    Verwenden Sie NLB für Front-End-Server und einen Servercluster für Postfachserver. Betreiben Sie NLB und
+    den Clusterdienst nie auf demselben Computer.
+  - >-
+    Alle Hosts benötigen dieselben Portregeln und jeweils eine eindeutige Priorität. Der
+    Netzwerklastenausgleich-Manager stellt beides sicher.
+  - >-
+    Der Ausfall eines Hosts verursacht eine Unterbrechung von etwa zehn Sekunden und betrifft nur dessen
+    Benutzer. Wenn auf einem laufenden Host lediglich der Webdienst nicht mehr reagiert, erkennt NLB das
+    nicht.

@@ -1,42 +1,63 @@
-title: Glass doors
-summary: A hundred people read their mail with a browser. Put two front-end servers behind one address, so that it does not matter which of them is there.
+title: Load-balance Outlook Web Access
+summary: >-
+  Put two front-end servers behind one IP address so that Outlook Web Access stays available if either
+  server fails.
 briefing:
   - >-
-    Thursday, one o'clock. The cluster with EVS1 is done, and everybody with Outlook works. A hundred people use Outlook Web
-    Access, and what they type is mail.corp.example. Nobody answers to that name yet.
+    Situation: It is 1:00 PM on Thursday. EVS1 is running on the cluster, and Outlook users can access their
+    mailboxes. Another 100 users need Outlook Web Access at mail.corp.example, but no server responds at
+    that address yet.
   - >-
-    WEB1 and WEB2 are front-end servers: they pass requests on to EVS1 and hold no mail of their own. No server cluster will do
-    for them. Network Load Balancing splits the connections between the two and notices within seconds when one falls silent.
+    Task: Create a Network Load Balancing (NLB) cluster with WEB1 and WEB2 as its hosts. NLB distributes
+    connections between the hosts and detects a host failure within seconds.
   - >-
-    Make the load-balanced cluster and take both in. WEB1 is the older one, and it has hung before.
+    Constraints: WEB1 and WEB2 are front-end servers, which forward requests to EVS1 and store no mailboxes.
+    A server cluster is not suitable for this role. Do not rely on WEB1 alone, because it is the older
+    server and has stopped responding in the past.
 plan:
-  - { label: Load-balanced cluster, value: "mail.corp.example, 10.1.0.50, mask 255.255.0.0, unicast" }
+  - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, mask 255.255.0.0, unicast" }
   - { label: WEB1, value: "NIC1, 10.1.0.51, priority 1" }
-  - { label: WEB2, value: "NIC1, 10.1.0.52, mask 255.255.0.0, gateway 10.1.0.1, DNS 10.1.0.10, priority 2" }
-  - { label: Port rules, value: "80 and 443, TCP, multiple hosts, affinity single" }
+  - label: WEB2
+    value: NIC1, 10.1.0.52, mask 255.255.0.0, gateway 10.1.0.1, DNS 10.1.0.10, priority 2
+  - { label: Port rules, value: "TCP ports 80 and 443, multiple hosts, single affinity" }
 objectives:
   doors:
-    title: Whoever comes with a browser reaches the mailbox
+    title: Make Outlook Web Access available
     hints:
-      - The adapters need static addresses before they can be balanced. One of the two has none.
-      - In Network Load Balancing Manager a new cluster begins with its own address; the first host comes at the end of the wizard, the second with “Add Host”.
-      - - On WEB2 set the address of NIC1 in Network Connections.
-        - Then open Network Load Balancing Manager on WEB1, choose Cluster, New, enter address and full Internet name, go on to Connect, enter WEB1, choose its connection, priority 1, Finish.
-        - Then “Cluster”, “Add Host”, WEB2, priority 2.
+      - NLB requires a static IP address on each host. One of the two servers does not have one yet.
+      - >-
+        Create the cluster in Network Load Balancing Manager. The wizard prompts you for the cluster IP
+        address and then for the first host. Use “Add Host” to add the second host.
+      - - On WEB2, open Network Connections and assign the static IP address to NIC1.
+        - >-
+          On WEB1, open Network Load Balancing Manager and select “Cluster” > “New”. Enter the cluster IP
+          address and the full Internet name.
+        - >-
+          On the “Connect” page, enter WEB1 and select its network connection. Then set the priority to 1
+          and click “Finish”.
+        - Select “Cluster” > “Add Host”, and add WEB2 with priority 2.
   survive:
-    title: A front-end server hangs
+    title: Survive a front-end server failure
     hints:
-      - The hosts hear a heartbeat from each other every second.
-      - After five that fail to come they agree anew, without the one that is silent.
-      - Let time pass at 60 times until the pager rings, and see the panel of the ways to the mail.
+      - NLB hosts exchange heartbeats once per second.
+      - If a host misses five heartbeats, the remaining hosts converge without it.
+      - >-
+        Run the simulation at 60× speed until you receive a pager alert, and then watch the Client access
+        panel.
   again:
-    title: The browsers go on with the other server
+    title: Keep Outlook Web Access available on the remaining host
     hints:
-      - Is there another host?
-      - See in Network Load Balancing Manager which hosts are converged.
-      - - Add WEB2 with “Cluster”, “Add Host”.
-        - It has to be on, with a static address and a priority of its own.
+      - Does the NLB cluster have a second host?
+      - In Network Load Balancing Manager, check which hosts have the status “Converged”.
+      - - Make sure that WEB2 is turned on and has a static IP address.
+        - Select “Cluster” > “Add Host”, and add WEB2 with a unique priority.
 lessons:
-  - Front-end servers belong into a load-balanced cluster, mailbox servers into a server cluster, and the two never onto one computer.
-  - Every host has the same port rules and a priority of its own. NLB Manager sees to both.
-  - A silent host costs about ten seconds and only its own share of the users. Whoever has a web service that hangs while the host is alive is not noticed.
+  - >-
+    Use NLB for front-end servers and a server cluster for mailbox servers. Never run NLB and the Cluster
+    service on the same computer.
+  - >-
+    Every host must have the same port rules and a unique priority. Network Load Balancing Manager enforces
+    both requirements.
+  - >-
+    A host failure interrupts service for about 10 seconds and affects only the users on that host. NLB does
+    not detect an unresponsive web service on a host that is still running.

@@ -1,11 +1,12 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Without lists each group throws its own dice (P-16): they seldom fall three ways.
+  # Relies on random failover (P-16), which rarely selects three different nodes.
   - id: trusts-to-chance
     leaveOut: [of-node1, of-others]
     expect: { outcome: lost }
 
-  # One list for all, as in spring: the next node takes everything, and has an Exchange virtual server already (P-23, T-13).
+  # Uses one list for all groups, so they all fail over to a node that already hosts an Exchange Virtual
+  # Server (P-23, T-13).
   - id: one-list-for-all
     leaveOut: [of-node1]
     insert:
@@ -16,7 +17,8 @@ blunders:
           - { do: { type: setGroupProperties, group: ORDERS, preferredOwners: [NODE1, NODE2, NODE3, NODE4] } }
     expect: { outcome: lost, unmet: [three-ways, second, evenly] }
 
-  # A list for the first failure only; what comes after goes by the numbers of the nodes, to the one with EVS2 (P-13, P-23).
+  # Plans only for the first failure. The second failover follows node order and selects the node that hosts
+  # EVS2 (P-13, P-23).
   - id: one-step-ahead
     insert:
       - after: of-node1
@@ -24,7 +26,7 @@ blunders:
           - { do: { type: setGroupProperties, group: EVS1, preferredOwners: [NODE1, NODE3] } }
     expect: { outcome: won, medal: silver }
 
-  # Only NODE1 was to fail. The tills follow the mail, and one of two nodes has four groups (T-13).
+  # Configures only the groups on NODE1. TILLS follows EVS1, leaving four groups on one node (T-13).
   - id: forgets-the-others
     leaveOut: [of-others]
     insert:
@@ -33,7 +35,7 @@ blunders:
           - { do: { type: setGroupProperties, group: TILLS, preferredOwners: [NODE3, NODE4] } }
     expect: { outcome: lost, unmet: [evenly] }
 
-  # "Let us see whether it starts over there", and home, and the other one as well. Once is good practice.
+  # Tests each virtual server by moving it to another node and back. One test each is good practice.
   - id: tries-both-servers
     insert:
       - after: of-others
@@ -44,7 +46,7 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS2, to: NODE2 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 900 } }
 
-  # "Just for a moment": the group is taken offline in office hours, and then somebody has a question.
+  # Takes the group offline during business hours and is then distracted.
   - id: takes-it-offline
     insert:
       - after: of-others

@@ -39,7 +39,7 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# Two feeds, two fabrics, two networks: the wiring is as it should be.
+# The cluster has two power feeds, two Fibre Channel fabrics and two networks.
 cables:
   - { kind: power, from: PDU-A/out1, to: NODE1/psu1 }
   - { kind: power, from: PDU-A/out2, to: NODE2/psu1 }
@@ -98,13 +98,13 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# NODE1 carries three groups, each other node one, and no list says what goes where (P-16).
+# NODE1 hosts three groups, and the other nodes host one each. No group has preferred owners (P-16).
 past:
   presets: [four-windows-prepared, four-node-cluster, first-evs, evs2-on-node2, plain-groups, tills]
   steps:
     - { wait: 1h, do: { type: moveGroup, group: STOCK, to: NODE1 } }
     - { patience: 10m, do: { type: moveGroup, group: ORDERS, to: NODE1 } }
-    # The groups in which Disk S and Disk T came stand empty.
+    # Delete the empty groups that originally contained Disk S and Disk T.
     - { do: { type: deleteGroup, group: Disk Group 1 } }
     - { do: { type: deleteGroup, group: Disk Group 2 } }
   lasts: 72h
@@ -112,7 +112,8 @@ past:
 objectives:
   - id: first
     need: { kind: faultSurvived, fault: the-big-one }
-  # Three survivors, one group each of their own: two each means that the three of NODE1 went three ways (T-8).
+  # Each surviving node already hosts one group, so a limit of two forces the three groups from NODE1 onto
+  # different nodes (T-8).
   - id: three-ways
     need: { kind: groupsOnline, groups: [EVS1, EVS2, STOCK, ORDERS, TILLS, PAYROLL], atMost: 2 }
     after: [first]
@@ -123,13 +124,13 @@ objectives:
     need: { kind: groupsOnline, groups: [EVS1, EVS2, STOCK, ORDERS, TILLS, PAYROLL], atMost: 3 }
     after: [second]
 
-# NODE1 dies for good: nothing that is plugged in brings it back today.
+# NODE1 suffers a hardware failure that reconnecting cables cannot fix.
 faults:
   - id: the-big-one
     kind: switch
     target: { kind: device, device: NODE1 }
     delay: [60m, 80m]
-  # Whoever has taken the mail of NODE1 over (T-13).
+  # Targets the node that took over EVS1 (T-13).
   - id: the-next-one
     kind: hang
     target: { kind: ownerOfGroup, group: EVS1 }

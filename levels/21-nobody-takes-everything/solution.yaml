@@ -1,4 +1,5 @@
-# A list of its own for each group (T-8): its home, a first refuge that no other group of NODE1 has, and a second one that still has room (P-13, P-14).
+# Give each group its own preferred owners list (T-8): its current node, a unique first failover target, and a
+# second target with spare capacity (P-13, P-14).
 steps:
   - { name: of-node1, do: { type: setGroupProperties, group: EVS1, preferredOwners: [NODE1, NODE3, NODE4, NODE2] } }
   - { name: of-node1, do: { type: setGroupProperties, group: STOCK, preferredOwners: [NODE1, NODE4, NODE2, NODE3] } }

@@ -1,53 +1,94 @@
-title: Keiner nimmt alles
-summary: Ein Knoten trägt drei Gruppen, und auf jedem anderen ist Platz für eine mehr. Schicken Sie jede Gruppe ihren eigenen Weg, zweimal.
+title: Gruppen beim Failover verteilen
+summary: >-
+  Auf einem Knoten laufen drei Gruppen, die übrigen Knoten können nur je eine weitere aufnehmen. Legen Sie
+  bevorzugte Besitzer fest, damit die Last auch nach zwei Ausfällen verteilt bleibt.
 briefing:
   - >-
-    Montag, neun Uhr. Im Frühjahr fiel NODE1 um zehn aus. NODE2 übernahm alles, was er getragen hatte, und fiel um fünf nach zehn daran um.
-    Gekauft war Arbeitsspeicher für eine Gruppe mehr auf jedem Knoten, nicht für drei, und dem Cluster hatte es niemand gesagt.
+    Situation: Es ist Montag, 9:00 Uhr. Als NODE1 im Frühjahr ausfiel, übernahm NODE2 alle drei Gruppen und
+    brach fünf Minuten später unter der Last zusammen. Der Arbeitsspeicher jedes Knotens ist für eine
+    zusätzliche Gruppe ausgelegt, doch die Failovereinstellungen berücksichtigen das bis heute nicht. Auf
+    NODE1 laufen EVS1 (300 Benutzer), STOCK und ORDERS. EVS2 läuft auf NODE2, TILLS auf NODE3 und PAYROLL
+    auf NODE4.
   - >-
-    Er weiß es noch immer nicht. NODE1 trägt die Mail von 300 Menschen, das Lager und die Bestellungen; NODE2 hat einen zweiten Mailserver,
-    NODE3 die Kassen, NODE4 den Lohn. Geht NODE1, müssen seine drei Gruppen drei Wege gehen. Kein Knoten startet einen zweiten virtuellen Exchange-Server.
+    Aufgabe: Konfigurieren Sie die drei Gruppen auf NODE1 so, dass sie bei einem Failover auf drei
+    verschiedene Knoten wechseln. Planen Sie auch einen zweiten Ausfall ein, denn als Nächstes könnte der
+    Knoten ausfallen, der EVS1 übernimmt.
   - >-
-    NODE1 wird heute nicht repariert. Denken Sie also einen Schritt weiter: Wer die Mail übernimmt, kann der Nächste sein, der ausfällt, und
-    dann teilen sich zwei Knoten, was vier getragen haben. Drei Gruppen für jeden, nicht mehr.
+    Vorgaben: Wenn NODE1 ausfällt, wird er heute nicht mehr repariert. Nach einem zweiten Ausfall dürfen auf
+    jedem verbleibenden Knoten höchstens drei Gruppen laufen. Ein Knoten kann nur einen virtuellen
+    Exchange-Server ausführen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
-  - { label: NODE1, value: "EVS1 (300 Menschen), STOCK (Lager), ORDERS (Bestellungen)" }
-  - { label: NODE2, value: "EVS2 (250 Menschen)" }
+  - { label: NODE1, value: "EVS1 (300 Benutzer), STOCK (Lager), ORDERS (Bestellungen)" }
+  - { label: NODE2, value: "EVS2 (250 Benutzer)" }
   - { label: NODE3, value: "TILLS (Kassen)" }
   - { label: NODE4, value: "PAYROLL (Lohn)" }
-  - { label: Platz, value: "Zwei Gruppen je Knoten, solange drei Knoten da sind, drei, solange es zwei sind; ein virtueller Exchange-Server je Knoten" }
+  - label: Grenzwerte pro Knoten
+    value: >-
+      Zwei Gruppen nach einem Ausfall, drei Gruppen nach zwei Ausfällen und nur ein virtueller
+      Exchange-Server
 objectives:
   first:
-    title: NODE1 ist für immer ausgefallen, und alle Benutzer haben Mail
+    title: Dauerhaften Ausfall von NODE1 überstehen
     hints:
-      - Drei Gruppen verlassen NODE1 im selben Augenblick. Wer entscheidet, wohin jede geht?
-      - Jede Gruppe hat ihre eigene Liste bevorzugter Besitzer. EVS1 darf nicht auf den Knoten mit EVS2 kommen.
-      - - Öffnen Sie in der Clusterverwaltung die Eigenschaften von EVS1, „Allgemein“, „Ändern“, und tragen Sie NODE1, NODE3, NODE4, NODE2 ein.
-        - Füllen Sie auch die Listen von STOCK und ORDERS, bevor Sie das Tempo auf das nächste Ereignis stellen.
+      - >-
+        Wenn NODE1 ausfällt, erfolgt für drei Gruppen gleichzeitig ein Failover. Welche Einstellung bestimmt
+        den jeweiligen Zielknoten?
+      - >-
+        Jede Gruppe hat eine eigene Liste bevorzugter Besitzer. EVS1 darf nicht auf den Knoten wechseln, auf
+        dem EVS2 läuft.
+      - - >-
+          Öffnen Sie in der Clusterverwaltung die Eigenschaften der Gruppe EVS1. Klicken Sie auf der
+          Registerkarte „Allgemein“ auf „Ändern“, und fügen Sie NODE1, NODE3, NODE4 und NODE2 in dieser
+          Reihenfolge hinzu.
+        - >-
+          Legen Sie auch für STOCK und ORDERS bevorzugte Besitzer fest, und klicken Sie dann auf „Nächstes
+          Ereignis“.
   three-ways:
-    title: Kein Knoten trägt mehr als zwei der sechs Gruppen
+    title: Alle sechs Gruppen betreiben (höchstens zwei pro Knoten)
     hints:
-      - Der zweite Platz einer Liste ist die erste Zuflucht. Keine zwei Gruppen von NODE1 dürfen dieselbe haben.
-      - "Zum Beispiel: EVS1 auf NODE3, STOCK auf NODE4, ORDERS auf NODE2."
-      - - Sind zwei auf denselben Knoten gekommen, verschieben Sie die ohne Mailbenutzer von Hand, und bringen Sie dabei ihre Liste in Ordnung.
-        - Ist bis dahin ein zweiter Knoten eingefroren, halten Sie seinen Netzschalter, bis er aus ist, und drücken Sie ihn noch einmal.
+      - >-
+        Der zweite Knoten in der Liste der bevorzugten Besitzer ist das erste Failoverziel. Jede Gruppe auf
+        NODE1 benötigt ein anderes Ziel.
+      - Wählen Sie als Failoverziel zum Beispiel NODE3 für EVS1, NODE4 für STOCK und NODE2 für ORDERS.
+      - - >-
+          Wenn ein Knoten zwei Gruppen übernommen hat, verschieben Sie manuell eine Gruppe ohne Postfächer,
+          und korrigieren Sie deren bevorzugte Besitzer.
+        - >-
+          Falls bereits ein zweiter Knoten nicht mehr reagiert, halten Sie seinen Netzschalter gedrückt, bis
+          er sich ausschaltet. Schalten Sie den Knoten dann wieder ein.
   second:
-    title: Der Knoten, der die Mail übernommen hat, ist eingefroren, und alle Benutzer haben Mail
+    title: Ausfall des neuen Besitzers von EVS1 überstehen
     hints:
-      - Der Cluster geht die Liste weiter hinunter, von dort aus, wo die Gruppe jetzt ist. Was steht in der Liste von EVS1 unter diesem Knoten?
-      - EVS2 ist noch auf NODE2. Es gibt nur noch einen Knoten, auf dem EVS1 startet.
-      - - Ist EVS1 auf NODE3, muss NODE4 in seiner Liste unter NODE3 stehen und NODE2 darunter.
-        - Die Liste lässt sich ändern, während die Gruppe online ist.
+      - >-
+        Bei einem Failover wechselt eine Gruppe auf den Knoten, der in ihrer Liste auf den aktuellen
+        Besitzer folgt. Welcher Knoten ist das bei EVS1?
+      - Da auf NODE2 weiterhin EVS2 läuft, kann nur noch ein Knoten EVS1 übernehmen.
+      - - >-
+          Wenn EVS1 auf NODE3 läuft, ordnen Sie die bevorzugten Besitzer so an, dass auf NODE3 zuerst NODE4
+          und dann NODE2 folgt.
+        - Lassen Sie die Gruppe online, während Sie die Liste ändern.
   evenly:
-    title: Kein Knoten trägt mehr als drei der sechs Gruppen
+    title: Alle sechs Gruppen betreiben (höchstens drei pro Knoten)
     hints:
-      - Der eingefrorene Knoten hatte zwei Gruppen, die Mail und seine eigene. Wohin ging seine eigene?
-      - Die Mail und die Gruppe, die dort zu Hause war, sollten nicht denselben Weg gehen.
-      - - Geht die Mail von NODE3 auf NODE4, gehört TILLS auf NODE2; die Liste beginnt dann mit NODE3, NODE2.
-        - Ist es für eine Liste zu spät, verschieben Sie eine Gruppe ohne Mailbenutzer von Hand.
+      - >-
+        Auf dem zweiten ausgefallenen Knoten lief neben EVS1 eine weitere Gruppe. Welcher Knoten hat sie
+        übernommen?
+      - Die beiden Gruppen dieses Knotens benötigen unterschiedliche Failoverziele.
+      - - >-
+          Wenn EVS1 von NODE3 auf NODE4 wechselt, muss NODE2 die Gruppe TILLS übernehmen. Tragen Sie für
+          TILLS daher zuerst NODE3 und dann NODE2 als bevorzugte Besitzer ein.
+        - Wenn das Failover bereits erfolgt ist, verschieben Sie manuell eine Gruppe ohne Postfächer.
 lessons:
-  - Viele Wege aus einem Knoten brauchen viele Listen. Jede Gruppe hat ihre eigene, und der zweite Platz entscheidet, wie sich die Last des Knotens verteilt.
-  - Die Last verteilt sich, also braucht jeder Knoten etwas Reserve; zusammen ist es so viel, wie ein Knoten in Reserve gekostet hätte.
-  - Nach einem Ausfall geht der Cluster unter der Stelle weiter, an der die Gruppe war. Endet eine Liste nach dem zweiten Platz, entscheidet über den dritten die Reihenfolge, in der die Knoten beigetreten sind.
-  - Exchange hat eine eigene Grenze. In einem Cluster mit mehr als zwei Knoten startet kein Knoten einen zweiten virtuellen Server.
+  - >-
+    Um die Last eines ausgefallenen Knotens zu verteilen, weisen Sie jeder seiner Gruppen einen anderen
+    zweiten bevorzugten Besitzer zu.
+  - >-
+    Bei diesem Entwurf benötigt jeder Knoten Kapazitätsreserven. Zusammen entsprechen sie einem
+    Standbyknoten.
+  - >-
+    Bei einem Failover wählt der Cluster den Knoten, der in der Liste auf den aktuellen Besitzer folgt. Nach
+    dem letzten Eintrag folgen die übrigen Knoten in der Reihenfolge ihres Beitritts zum Cluster.
+  - >-
+    In einem Cluster mit mehr als zwei Knoten kann jeder Knoten unabhängig von seiner Kapazität nur einen
+    virtuellen Exchange-Server ausführen.

@@ -1,53 +1,84 @@
-title: Nobody takes everything
-summary: One node carries three groups, and each of the others has room for one more. Send every group its own way, twice.
+title: Distribute groups on failover
+summary: >-
+  One node hosts three groups, and each of the other nodes has capacity for only one more. Use preferred
+  owners to keep the load balanced through two failures.
 briefing:
   - >-
-    Monday, nine o'clock. In spring NODE1 died at ten. NODE2 took over everything that it had carried, and died of that at five past. The
-    memory was bought for one group more on each node, not for three, and nobody had told the cluster.
+    Situation: It is 9:00 AM on Monday. When NODE1 failed last spring, all three of its groups failed over
+    to NODE2, which crashed under the load five minutes later. Each node has enough memory for one
+    additional group, but the failover settings still do not reflect this limit. NODE1 hosts EVS1 (300
+    users), STOCK, and ORDERS. NODE2 hosts EVS2, NODE3 hosts TILLS, and NODE4 hosts PAYROLL.
   - >-
-    It still does not know. NODE1 carries the mail of 300 people, the stock and the orders; NODE2 has another mail server, NODE3 the
-    tills, NODE4 the payroll. When NODE1 goes, its three groups have to go three ways. No node starts a second Exchange virtual server.
+    Task: Configure the three groups on NODE1 to fail over to three different nodes. Plan for a second
+    failure as well, because the node that takes over EVS1 might be the next to fail.
   - >-
-    NODE1 will not be repaired today. So think one step further: whoever takes the mail over may be the next to fail, and then two
-    nodes have to share what four carried. Three groups each, no more.
+    Constraints: If NODE1 fails, it will not be repaired today. After a second failure, each remaining node
+    must host no more than three groups. A node can run only one Exchange Virtual Server.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
-  - { label: NODE1, value: "EVS1 (300 people), STOCK, ORDERS" }
-  - { label: NODE2, value: "EVS2 (250 people)" }
+  - { label: NODE1, value: "EVS1 (300 users), STOCK, ORDERS" }
+  - { label: NODE2, value: "EVS2 (250 users)" }
   - { label: NODE3, value: "TILLS" }
   - { label: NODE4, value: "PAYROLL" }
-  - { label: Room, value: "Two groups on a node while three nodes are there, three while two are; one Exchange virtual server on a node" }
+  - label: Limits per node
+    value: >-
+      Two groups after one failure, three groups after two failures, and only one Exchange Virtual Server
 objectives:
   first:
-    title: NODE1 has failed for good and all users have mail
+    title: Survive the permanent failure of NODE1
     hints:
-      - Three groups leave NODE1 at the same moment. Who decides where each of them goes?
-      - Every group has its own list of preferred owners. EVS1 must not come to the node with EVS2.
-      - - In Cluster Administrator open the properties of EVS1, “General”, “Modify”, and enter NODE1, NODE3, NODE4, NODE2.
-        - Set the lists of STOCK and ORDERS too before you set the pace to the next event.
+      - >-
+        When NODE1 fails, three groups fail over at the same time. Which setting determines the destination
+        of each group?
+      - >-
+        Each group has its own list of preferred owners. EVS1 must not fail over to the node that hosts EVS2.
+      - - >-
+          In Cluster Administrator, open the properties of the EVS1 group. On the “General” tab, click
+          “Modify” and add NODE1, NODE3, NODE4, and NODE2, in that order.
+        - Set the preferred owners for STOCK and ORDERS as well, and then click “Next event”.
   three-ways:
-    title: No node carries more than two of the six groups
+    title: Run all six groups with at most two per node
     hints:
-      - The second place of a list is the first refuge. No two groups of NODE1 may have the same one.
-      - "For example: EVS1 to NODE3, STOCK to NODE4, ORDERS to NODE2."
-      - - If two came to the same node, move the one without mail users by hand, and mend its list while you are there.
-        - If a second node has frozen by then, hold its power button until it is off and press it again.
+      - >-
+        The second node in a preferred owners list is the first failover target. Each group on NODE1 needs a
+        different target.
+      - For example, configure EVS1 to fail over to NODE3, STOCK to NODE4, and ORDERS to NODE2.
+      - - >-
+          If two groups failed over to the same node, manually move one that has no mailboxes, and correct
+          its preferred owners.
+        - >-
+          If a second node has already stopped responding, hold down its power button until it turns off,
+          and then turn it back on.
   second:
-    title: The node that took the mail over has frozen and all users have mail
+    title: Survive the failure of the node that takes over EVS1
     hints:
-      - The cluster goes on down the list from where the group is now. What stands below that node in the list of EVS1?
-      - EVS2 is still on NODE2. There is only one node left on which EVS1 starts.
-      - - If EVS1 is on NODE3, NODE4 must stand below NODE3 in its list, and NODE2 below that.
-        - The list of a group may be changed while the group is online.
+      - >-
+        A group fails over to the node that follows its current owner in the preferred owners list. Which
+        node is next in the list for EVS1?
+      - NODE2 still hosts EVS2, so only one other node can take over EVS1.
+      - - >-
+          If EVS1 is on NODE3, order its preferred owners so that NODE3 is followed by NODE4 and then NODE2.
+        - Leave the group online while you change the list.
   evenly:
-    title: No node carries more than three of the six groups
+    title: Run all six groups with at most three per node
     hints:
-      - The frozen node had two groups, the mail and its own. Where did its own go?
-      - The mail and the group that was at home there should not go the same way.
-      - - If the mail goes from NODE3 to NODE4, TILLS belongs on NODE2, so its list begins NODE3, NODE2.
-        - If it is too late for a list, move a group without mail users by hand.
+      - >-
+        The second node that failed was hosting EVS1 and one other group. Which node took over that group?
+      - The two groups on that node must fail over to different nodes.
+      - - >-
+          If EVS1 fails over from NODE3 to NODE4, TILLS must fail over to NODE2. Set NODE3 and NODE2 as the
+          first two preferred owners of TILLS.
+        - If the failover has already occurred, manually move a group that has no mailboxes.
 lessons:
-  - Many ways out of one node need many lists. Each group has its own, and the second place is where the node's load is shared out.
-  - It spreads the load, so every node needs some headroom; the sum of it is what a standby node would have cost.
-  - After a failure the cluster goes on below the place where the group was. A list that ends after the second place leaves the third to the order in which nodes joined.
-  - Exchange has a headroom of its own. In a cluster of more than two nodes no node starts a second virtual server.
+  - >-
+    To distribute the load of a failed node, assign a different second preferred owner to each of its groups.
+  - >-
+    This design requires spare capacity on every node. The total spare capacity is equivalent to one standby
+    node.
+  - >-
+    During failover, the cluster selects the node that follows the current owner in the preferred owners
+    list. After the last listed node, it tries the unlisted nodes in the order in which they joined the
+    cluster.
+  - >-
+    In a cluster with more than two nodes, each node can run only one Exchange Virtual Server, regardless of
+    its capacity.

@@ -1,11 +1,11 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The fences go, the lists stay: all six follow the same list to the same node (P-14).
+  # Fixes the possible owners but keeps the preferred owners, so all six groups fail over to one node (P-14).
   - id: keeps-the-lists
     leaveOut: [lists]
     expect: { outcome: lost, unmet: [scattered] }
 
-  # Longer lists are still the same list six times.
+  # Extends the preferred owners lists, but they are still identical.
   - id: longer-lists
     leaveOut: [lists]
     insert:
@@ -19,12 +19,12 @@ blunders:
           - { do: { type: setGroupProperties, group: ROTA, preferredOwners: [NODE1, NODE2, NODE3, NODE4] } }
     expect: { outcome: lost, unmet: [scattered] }
 
-  # No list, but a fence: chance has one node to choose from, and after that none (R-53, P-22).
+  # Keeps the restricted possible owners, so there is no target for the second failover (R-53, P-22).
   - id: keeps-the-fences
     leaveOut: [fences]
     expect: { outcome: lost, unmet: [second, anywhere] }
 
-  # The mail has no fence any more, the payroll has: it is one service in one group, and it takes the group with it (R-52).
+  # Fixes the possible owners for EVS1 only. One restricted resource keeps PAYROLL from failing over (R-52).
   - id: forgets-the-payroll
     insert:
       - after: fences
@@ -32,7 +32,7 @@ blunders:
           - { do: { type: setResourceProperties, resource: PAYROLL Service, possibleOwners: [NODE1, NODE2] } }
     expect: { outcome: lost, unmet: [anywhere] }
 
-  # Chance is helped along in office hours: the mail on each of the new nodes for a look, and on each for another.
+  # Tests EVS1 twice on each new node during business hours.
   - id: tries-the-new-nodes
     insert:
       - after: fences
@@ -44,7 +44,7 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 700 } }
 
-  # The store is restarted so that the new settings count. They counted already.
+  # Restarts the Information Store to apply settings that are already in effect.
   - id: restarts-the-store
     insert:
       - after: fences

@@ -36,7 +36,7 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# Two feeds, two fabrics, two networks: the wiring is as it should be.
+# The cluster has two power feeds, two Fibre Channel fabrics and two networks.
 cables:
   - { kind: power, from: PDU-A/out1, to: NODE1/psu1 }
   - { kind: power, from: PDU-A/out2, to: NODE2/psu1 }
@@ -95,7 +95,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Two nodes grew to four. Lists and fences are those of the two: every group prefers NODE1 and then NODE2, and some may be nowhere else.
+# The cluster grew from two nodes to four. Every group still prefers NODE1 and then NODE2, and two resources
+# have no other possible owners.
 past:
   presets: [four-windows-prepared, four-node-cluster, first-evs, plain-groups, tills, rota]
   steps:
@@ -111,14 +112,14 @@ past:
     - { do: { type: setGroupProperties, group: ROTA, preferredOwners: [NODE1, NODE2] } }
     - { do: { type: setResourceProperties, resource: "Disk S:", possibleOwners: [NODE1, NODE2] } }
     - { do: { type: setResourceProperties, resource: PAYROLL Service, possibleOwners: [NODE1, NODE2] } }
-    # The group in which Disk S came stands empty.
+    # Delete the empty group that originally contained Disk S.
     - { do: { type: deleteGroup, group: Disk Group 1 } }
   lasts: 72h
 
 objectives:
   - id: first
     need: { kind: faultSurvived, fault: all-on-one }
-  # Six throws over three nodes: they hardly ever fall on one (T-7). Without chance they always do.
+  # Random failover rarely puts all six groups on the same node (T-7). Identical owner lists always do.
   - id: scattered
     need: { kind: groupsOnline, groups: [EVS1, STOCK, ORDERS, PAYROLL, TILLS, ROTA], atMost: 5 }
     after: [first]
@@ -129,7 +130,7 @@ objectives:
     need: { kind: groupsOnline, groups: [EVS1, STOCK, ORDERS, PAYROLL, TILLS, ROTA] }
     after: [second]
 
-# The two old servers, from one delivery, one after the other.
+# The two old servers are from the same batch and fail one after the other.
 faults:
   - id: all-on-one
     kind: hang

@@ -1,4 +1,5 @@
-# Empty lists, so that chance decides for each group alone (T-7, P-16), and no fence around two nodes of four (R-52, P-20).
+# Clear the preferred owners so that each group fails over at random (T-7, P-16), and make all four nodes
+# possible owners (R-52, P-20).
 steps:
   - { name: lists, do: { type: setGroupProperties, group: EVS1, preferredOwners: [] } }
   - { name: lists, do: { type: setGroupProperties, group: STOCK, preferredOwners: [] } }

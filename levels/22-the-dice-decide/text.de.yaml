@@ -1,51 +1,92 @@
-title: Der Würfel entscheidet
-summary: Aus einem Cluster mit zwei Knoten wurde einer mit vier, und seine Listen kennen noch immer zwei. Lassen Sie den Cluster wählen, und sorgen Sie dafür, dass er es darf.
+title: Zufälliges Failover einrichten
+summary: >-
+  Der Cluster wurde von zwei auf vier Knoten erweitert, die Besitzerlisten sind aber unverändert.
+  Ermöglichen Sie jeder Gruppe ein Failover auf einen zufällig gewählten Knoten.
 briefing:
   - >-
-    Mittwoch, zehn Uhr. Sechs Gruppen leben auf NODE1: die Mail von 240 Menschen und fünf kleine Dienste. Gebaut wurde der Cluster mit zwei
-    Knoten. NODE3 und NODE4 sind letzten Monat beigetreten, tragen nichts und täten es gern. Alles, was zur Zeit der zwei eingestellt wurde, ist noch so.
+    Situation: Es ist Mittwoch, 10:00 Uhr. Auf NODE1 laufen sechs Gruppen: EVS1 mit 240 Benutzern und fünf
+    kleine Dienste. NODE3 und NODE4 wurden letzten Monat hinzugefügt und sind bisher ungenutzt. Alle
+    Einstellungen stammen noch aus der Zeit vor der Erweiterung.
   - >-
-    Für Listen gibt es zu viele kleine Dienste, und es ist gleich, wo einer davon läuft. Beschlossen ist also, dass der Cluster wählt,
-    nach Zufall, für jede Gruppe allein. Es kommt darauf an, dass nicht alle an denselben Ort gehen und dass jede irgendwohin kann.
+    Aufgabe: Konfigurieren Sie den Cluster so, dass er das Failoverziel für jede Gruppe zufällig wählt. Die
+    Dienste können auf jedem Knoten laufen, und die Pflege einzelner Besitzerlisten wäre zu aufwendig.
   - >-
-    NODE1 und NODE2 stammen aus einer Lieferung und sind gleich alt. Rechnen Sie damit, bis zum Abend beide zu verlieren, und nicht mit Reparaturen.
+    Vorgaben: Jede Gruppe benötigt ein Failoverziel, und es dürfen nicht alle Gruppen auf denselben Knoten
+    wechseln. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen Sie damit, dass beide bis
+    zum Abend ausfallen und nicht repariert werden.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
-  - { label: Auf NODE1, value: "EVS1 (240 Menschen), STOCK (Lager), ORDERS (Bestellungen), PAYROLL (Lohn), TILLS (Kassen), ROTA (Dienstplan)" }
-  - { label: Regel, value: "Keine Gruppe bevorzugt einen Knoten, und jede Gruppe darf auf jedem Knoten laufen" }
+  - label: Gruppen auf NODE1
+    value: >-
+      EVS1 (240 Benutzer), STOCK (Lager), ORDERS (Bestellungen), PAYROLL (Lohn), TILLS (Kassen), ROTA
+      (Dienstplan)
+  - label: Failoverrichtlinie
+    value: Keine Gruppe hat bevorzugte Besitzer, und jede Gruppe darf auf jedem Knoten laufen
 objectives:
   first:
-    title: NODE1 ist eingefroren, und alle Benutzer haben Mail
+    title: Ausfall von NODE1 überstehen
     hints:
-      - Wohin gingen die sechs Gruppen heute? Sehen Sie eine davon an und dann die nächste.
-      - Alle sechs haben dieselbe Liste bevorzugter Besitzer. Eine leere Liste überlässt die Wahl dem Zufall, wenn ein Knoten ausfällt.
-      - - Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe, „Allgemein“, „Ändern“, und schieben Sie alle Knoten nach links.
-        - Oder in der Eingabeaufforderung für jede cluster group STOCK /setowners:"".
-        - Sehen Sie auch nach den möglichen Besitzern, und stellen Sie dann das Tempo auf das nächste Ereignis.
+      - >-
+        Vergleichen Sie die Eigenschaften der sechs Gruppen. Welcher Knoten würde sie bei einem Failover
+        jeweils übernehmen?
+      - >-
+        Alle sechs Gruppen haben dieselben bevorzugten Besitzer. Wenn die Liste leer ist, wählt der Cluster
+        bei einem Knotenausfall das Ziel zufällig aus.
+      - - >-
+          Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe. Klicken Sie auf der
+          Registerkarte „Allgemein“ auf „Ändern“, und entfernen Sie alle bevorzugten Besitzer.
+        - >-
+          Alternativ können Sie an der Eingabeaufforderung cluster group STOCK /setowners:"" ausführen und
+          den Befehl für die übrigen Gruppen wiederholen.
+        - Prüfen Sie die möglichen Besitzer aller Ressourcen, und klicken Sie dann auf „Nächstes Ereignis“.
   scattered:
-    title: Alle sechs Gruppen sind online, und nicht alle auf einem Knoten
+    title: Die sechs Gruppen auf mindestens zwei Knoten verteilt betreiben
     hints:
-      - Sechs Gruppen, die einer Liste folgen, kommen an einem Ort an.
-      - Jede Gruppe würfelt für sich. Dass alle sechs auf denselben Knoten fallen, geschieht einmal in 243 Fällen.
-      - - Sind alle auf NODE2, waren die Listen noch da.
-        - Leeren Sie sie, und verschieben Sie einige Gruppen ohne Mailbenutzer von Hand auf NODE3 und NODE4.
+      - >-
+        Gruppen mit derselben Liste bevorzugter Besitzer wechseln bei einem Failover auf denselben Knoten.
+      - >-
+        Bei leeren Listen wählt der Cluster den Knoten für jede Gruppe einzeln aus. Nur in einem von 243
+        Fällen wechseln dabei alle sechs Gruppen auf denselben Knoten.
+      - - >-
+          Wenn alle Gruppen auf NODE2 laufen, sind wahrscheinlich noch bevorzugte Besitzer eingetragen.
+          Leeren Sie die Listen.
+        - Verschieben Sie einige Gruppen ohne Postfächer manuell auf NODE3 und NODE4.
   second:
-    title: NODE2 ist ausgefallen, und alle Benutzer haben Mail
+    title: Ausfall von NODE2 überstehen
     hints:
-      - Eine Gruppe ohne Liste geht auf irgendeinen Knoten, der sie besitzen darf. Welche Knoten dürfen EVS1 besitzen?
-      - „Mögliche Besitzer“ gehören den Ressourcen. Eine Gruppe darf nur dort sein, wo alle ihre Ressourcen sein dürfen.
-      - - Sehen Sie die Ressourcen von EVS1 durch.
-        - Disk S hat eine Liste mit NODE1 und NODE2; fügen Sie unter „Allgemein“, „Mögliche Besitzer“, „Ändern“, NODE3 und NODE4 hinzu.
-        - In einer anderen Gruppe gibt es noch eine solche.
+      - >-
+        Eine Gruppe ohne bevorzugte Besitzer kann auf jeden Knoten wechseln, der als Besitzer zugelassen
+        ist. Welche Knoten sind für EVS1 zugelassen?
+      - >-
+        Mögliche Besitzer werden pro Ressource festgelegt. Eine Gruppe kann nur auf einem Knoten laufen, der
+        möglicher Besitzer aller ihrer Ressourcen ist.
+      - - >-
+          Öffnen Sie in der Gruppe EVS1 die Eigenschaften von Disk S. Als mögliche Besitzer sind nur NODE1
+          und NODE2 eingetragen.
+        - >-
+          Klicken Sie auf der Registerkarte „Allgemein“ unter „Mögliche Besitzer“ auf „Ändern“, und fügen
+          Sie NODE3 und NODE4 hinzu.
+        - Prüfen Sie auch die anderen Gruppen. Für eine weitere Ressource gilt dieselbe Einschränkung.
   anywhere:
-    title: Alle sechs Gruppen sind auf dem, was übrig ist, online
+    title: Alle sechs Gruppen auf den verbleibenden Knoten betreiben
     hints:
-      - Gibt es eine Gruppe, die niemand übernommen hat?
-      - Sie hat eine Ressource, die nur die zwei alten Knoten kennt.
-      - - Sehen Sie PAYROLL Service an, „Allgemein“, „Mögliche Besitzer“, „Ändern“, und fügen Sie NODE3 und NODE4 hinzu.
-        - Verschieben Sie dann PAYROLL dorthin und schalten Sie ihn online.
+      - Prüfen Sie, ob eine Gruppe nach dem Failover noch offline ist.
+      - >-
+        Bei einer Ressource dieser Gruppe sind nur die beiden ursprünglichen Knoten als mögliche Besitzer
+        eingetragen.
+      - - >-
+          Öffnen Sie die Eigenschaften von PAYROLL Service. Klicken Sie auf der Registerkarte „Allgemein“
+          unter „Mögliche Besitzer“ auf „Ändern“, und fügen Sie NODE3 und NODE4 hinzu.
+        - Verschieben Sie die Gruppe PAYROLL auf einen dieser Knoten, und schalten Sie sie online.
 lessons:
-  - Ohne bevorzugte Besitzer wählt der Cluster beim Ausfall eines Knotens für jede Gruppe einen Knoten nach Zufall. Bei vielen kleinen Gruppen verteilt das die Last so gut wie jeder Plan.
-  - Dieselbe Liste in jeder Gruppe ist kein Plan für eine Last. Sie ist eine Adresse.
-  - Der Zufall wählt unter den Knoten, auf denen eine Gruppe laufen darf. Wer einen Cluster vergrößert, sieht die möglichen Besitzer durch, Ressource für Ressource; eine vergessene hält ihre Gruppe zurück.
-  - Eine Liste, die für zwei Knoten richtig war, merkt nicht, dass es vier sind.
+  - >-
+    Bei einem Knotenausfall wechselt jede Gruppe ohne bevorzugte Besitzer auf einen zufällig gewählten
+    Knoten. Bei vielen kleinen Gruppen wird die Last dadurch ebenso gut verteilt wie durch manuelle Planung.
+  - >-
+    Wenn alle Gruppen dieselbe Liste bevorzugter Besitzer haben, muss ein einziger Knoten die gesamte Last
+    übernehmen.
+  - >-
+    Die Zufallsauswahl berücksichtigt nur mögliche Besitzer. Eine einzige eingeschränkte Ressource kann
+    daher das Failover ihrer Gruppe verhindern. Prüfen Sie nach einer Clustererweiterung die möglichen
+    Besitzer aller Ressourcen.
+  - Die Listen bevorzugter Besitzer werden beim Hinzufügen von Knoten nicht automatisch angepasst.

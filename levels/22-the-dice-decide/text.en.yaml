@@ -1,52 +1,75 @@
-title: The dice decide
-summary: A cluster of two has become one of four, and its lists still know two. Let the cluster choose, and see to it that it may.
+title: Configure random failover
+summary: >-
+  The cluster has grown from two nodes to four, but its owner lists were never updated. Allow every group to
+  fail over to a randomly selected node.
 briefing:
   - >-
-    Wednesday, ten o'clock. Six groups live on NODE1: the mail of 240 people and five small services. The cluster was built with two nodes.
-    NODE3 and NODE4 joined last month, carry nothing, and would like to. Everything that was set in the days of two is as it was.
+    Situation: It is 10:00 AM on Wednesday. NODE1 hosts six groups: EVS1, which has 240 users, and five
+    small services. NODE3 and NODE4 joined the cluster last month and are still idle. The settings have not
+    changed since the cluster had only two nodes.
   - >-
-    There are too many small services for anybody to keep lists, and it does not matter where one of them runs. So the decision is that
-    the cluster chooses, by chance, for each group alone. What matters is that they do not all go to the same place, and that each of
-    them has somewhere to go.
+    Task: Configure the cluster to select a random failover target for each group. The services can run on
+    any node, and there are too many of them to maintain individual owner lists.
   - >-
-    NODE1 and NODE2 come from one delivery and are equally old. Expect to lose both before the evening, and do not count on repairs.
+    Constraints: Every group must have a failover target, and the groups must not all fail over to the same
+    node. NODE1 and NODE2 are aging servers from the same batch. Expect both to fail before this evening,
+    and do not count on repairs.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
-  - { label: On NODE1, value: "EVS1 (240 people), STOCK, ORDERS, PAYROLL, TILLS, ROTA" }
-  - { label: Rule, value: "No group prefers a node, and every group may run on every node" }
+  - { label: Groups on NODE1, value: "EVS1 (240 users), STOCK, ORDERS, PAYROLL, TILLS, ROTA" }
+  - label: Failover policy
+    value: No group has preferred owners, and every group can run on any node
 objectives:
   first:
-    title: NODE1 has frozen and all users have mail
+    title: Survive the failure of NODE1
     hints:
-      - Where would the six groups go today? Look at one of them, and then at the next.
-      - All six have the same list of preferred owners. An empty list leaves the choice to chance when a node fails.
-      - - In Cluster Administrator open the properties of each group, “General”, “Modify”, and move all nodes to the left.
-        - Or at the Command Prompt, cluster group STOCK /setowners:"" for each.
-        - Look for possible owners too, then set the pace to the next event.
+      - Compare the properties of the six groups. Which node would each group fail over to?
+      - >-
+        All six groups have the same preferred owners. If a group has no preferred owners and its node
+        fails, the cluster selects a new node at random.
+      - - >-
+          In Cluster Administrator, open the properties of each group. On the “General” tab, click “Modify”
+          and remove all preferred owners.
+        - >-
+          Alternatively, run cluster group STOCK /setowners:"" at a command prompt, and repeat the command
+          for each of the other groups.
+        - Check the possible owners of each resource, and then click “Next event”.
   scattered:
-    title: All six groups are online, and not all on one node
+    title: Run the six groups across at least two nodes
     hints:
-      - Six groups that follow one list arrive at one place.
-      - Each group throws for itself. That all six fall on the same node happens once in 243 times.
-      - - If they are all on NODE2, the lists were still there.
-        - Empty them, and move some groups without mail users to NODE3 and NODE4 by hand.
+      - Groups that have the same preferred owners list fail over to the same node.
+      - >-
+        If the lists are empty, the cluster selects a node for each group independently. The chance that all
+        six groups fail over to the same node is 1 in 243.
+      - - If all the groups are on NODE2, they probably still have preferred owners. Clear the lists.
+        - Manually move some of the groups that have no mailboxes to NODE3 and NODE4.
   second:
-    title: NODE2 has failed and all users have mail
+    title: Survive the failure of NODE2
     hints:
-      - A group without a list goes to any node that may own it. Which nodes may own EVS1?
-      - “Possible owners” belong to the resources. A group may be only where all its resources may be.
-      - - Look through the resources of EVS1.
-        - Disk S has a list of NODE1 and NODE2; under “General”, “Possible owners”, “Modify”, add NODE3 and NODE4.
-        - Somewhere in another group there is one more like it.
+      - >-
+        A group without preferred owners can fail over to any node that is allowed to host it. Which nodes
+        are allowed to host EVS1?
+      - >-
+        Possible owners are set for each resource. A group can run only on a node that is a possible owner
+        of all its resources.
+      - - In the EVS1 group, open the properties of Disk S. Its only possible owners are NODE1 and NODE2.
+        - On the “General” tab, under “Possible owners”, click “Modify” and add NODE3 and NODE4.
+        - Check the other groups. One more resource has the same restriction.
   anywhere:
-    title: All six groups are online on what is left
+    title: Run all six groups on the remaining nodes
     hints:
-      - Is there a group that nobody has taken over?
-      - It has one resource that knows only the two old nodes.
-      - - Look at PAYROLL Service, “General”, “Possible owners”, “Modify”, and add NODE3 and NODE4.
-        - Then move PAYROLL there and bring it online.
+      - Check whether any group is still offline after the failover.
+      - One resource in that group lists only the two original nodes as possible owners.
+      - - >-
+          Open the properties of PAYROLL Service. On the “General” tab, under “Possible owners”, click
+          “Modify” and add NODE3 and NODE4.
+        - Move the PAYROLL group to one of those nodes and bring it online.
 lessons:
-  - Without preferred owners the cluster chooses a node by chance for each group when a node fails. With many small groups that spreads the load as well as any plan.
-  - The same list in every group is no plan for a load. It is an address.
-  - Chance chooses among the nodes that a group may run on. Who grows a cluster looks through the possible owners, resource by resource; one that is left behind holds its group back.
-  - A list that was right for two nodes does not notice that there are four.
+  - >-
+    When a node fails, each group that has no preferred owners fails over to a randomly selected node. If
+    there are many small groups, random failover balances the load as effectively as manual planning.
+  - If every group has the same preferred owners list, the entire load fails over to a single node.
+  - >-
+    Random failover considers only possible owners, so one restricted resource can prevent its entire group
+    from failing over. After you add nodes, review the possible owners of every resource.
+  - Preferred owners lists are not updated automatically when you add nodes.

@@ -1,6 +1,7 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Next, Next, Finish: the quorum is on the smallest disk, in the array that nobody relies on (Q-7). With it goes the cluster (Q-46).
+  # Accepts the default quorum disk in the unreliable array (Q-7). The cluster stops when the array fails
+  # (Q-46).
   - id: takes-the-proposal
     leaveOut: [cluster, msdtc]
     insert:
@@ -31,7 +32,7 @@ blunders:
           - { do: { type: onlineResource, resource: MSDTC } }
     expect: { outcome: lost, unmet: [array, node] }
 
-  # The same, seen while there is time: a quorum can be changed while the cluster runs (Q-5).
+  # Accepts the default, but moves the quorum while the cluster is still running (Q-5).
   - id: sees-it-in-time
     leaveOut: [cluster, msdtc]
     insert:
@@ -63,7 +64,7 @@ blunders:
           - { do: { type: onlineResource, resource: MSDTC } }
     expect: { outcome: won, medal: gold }
 
-  # No disk at all, so that none can fail: a local quorum is for one node (Q-1).
+  # Selects a local quorum, which supports only one node (Q-1).
   - id: takes-a-local-quorum
     leaveOut: [cluster, msdtc]
     insert:
@@ -80,7 +81,7 @@ blunders:
               quorumDisk: Local Quorum
     expect: { outcome: lost, refused: quorum.localNeedsOneNode, unmet: [two] }
 
-  # Two nodes that vote: the array may fail, but no node (Q-32).
+  # Selects a two-node majority node set, which survives the array failure but not a node failure (Q-32).
   - id: lets-two-nodes-vote
     leaveOut: [cluster, msdtc]
     insert:
@@ -111,7 +112,7 @@ blunders:
           - { do: { type: onlineResource, resource: MSDTC } }
     expect: { outcome: lost, unmet: [node] }
 
-  # The proposal again. The cluster stops with the array, and somebody knows the switch for that day (Q-41, Q-46).
+  # Accepts the default, and recovers with /fixquorum after the array fails (Q-41, Q-46).
   - id: mends-it-afterwards
     leaveOut: [cluster, msdtc]
     insert:
@@ -149,7 +150,8 @@ blunders:
           - { wait: 1m, patience: 5m, do: { type: startClusterService, node: NODE1 } }
     expect: { outcome: won, medal: bronze }
 
-  # "Let us see whether it works", before Exchange is on the other node: it comes home by itself. Once costs no medal.
+  # Tests a move before Exchange is installed on the other node, so the group returns automatically. One test
+  # does not affect the medal.
   - id: tries-it
     insert:
       - after: online
@@ -157,7 +159,7 @@ blunders:
           - { untilObjective: mail, wait: 5m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
     expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 300 } }
 
-  # Failures on purpose: the store restarts where it is, and people wait for it. Once is good practice, twice is not.
+  # Initiates two store failures, each of which interrupts users. Only the first counts as good practice.
   - id: tries-a-failure
     insert:
       - after: online

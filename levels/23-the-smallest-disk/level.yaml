@@ -37,7 +37,7 @@ devices:
   - { name: PDU-B, model: power-strip-8, rack: B, unit: 4, on: true }
   - { name: UPS-B, model: ups-2u, rack: B, unit: 1, on: true }
 
-# Two feeds, two fabrics, a hub for the heartbeat: the wiring is as it should be, that of the old array included.
+# The nodes and both arrays use two power feeds and two fabrics. A hub carries the heartbeats.
 cables:
   - { kind: power, from: PDU-A/out1, to: NODE1/psu1 }
   - { kind: power, from: UPS-A/out1, to: NODE1/psu2 }
@@ -66,7 +66,7 @@ cables:
   - { kind: fc, from: ARRAY2/a0, to: FC-SW1/8 }
   - { kind: fc, from: ARRAY2/b0, to: FC-SW2/8 }
 
-# The smallest one is not in the array that stays (Q-7).
+# The smallest disk is in the array that will fail (Q-7).
 disks:
   - { array: ARRAY1, number: 1, size: 100GB }
   - { array: ARRAY1, number: 2, size: 2GB }
@@ -86,7 +86,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Addresses, volumes and the service account; no cluster. Disk T served for tests and is still formatted. NODE2 is off, so that one node alone has the disks.
+# IP addresses, volumes and the service account are ready, but there is no cluster. Disk T is still formatted
+# from earlier tests. NODE2 is off so that only one node can access the disks.
 past:
   steps:
     - patience: 20m

@@ -1,4 +1,5 @@
-# The wizard would take T, the smallest disk (Q-7). Its button Quorum takes Q instead, and the rest is as always (E-24 to E-39a).
+# The wizard defaults to the smallest disk, T (Q-7). Select Q instead, and then follow the standard
+# installation procedure (E-24 to E-39a).
 steps:
   - name: cluster
     do:

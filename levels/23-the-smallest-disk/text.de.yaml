@@ -1,66 +1,127 @@
-title: Der kleinste Datenträger
-summary: Der Assistent, der einen Cluster erstellt, wählt auch dessen Quorum, nach einer eigenen Regel. Sehen Sie nach, was er gewählt hat, bevor Sie auf Weiter drücken.
+title: Quorumdatenträger auswählen
+summary: >-
+  Der Assistent für neue Servercluster wählt den Quorumdatenträger automatisch aus. Prüfen Sie die Auswahl,
+  bevor Sie den Cluster erstellen.
 briefing:
   - >-
-    Dienstag, acht Uhr. NODE1 und NODE2 sind verkabelt und vorbereitet, mit Adressen, Volumes und einem Konto für den Dienst; NODE2 ist ausgeschaltet,
-    damit nur ein Knoten die Datenträger hat, bis es einen Cluster gibt. Es fehlen eben dieser Cluster und darauf Exchange. Hundertfünfzig Menschen sollen heute ihre Mail von EVS1 bekommen.
+    Situation: Es ist Dienstag, 8:00 Uhr. NODE1 und NODE2 sind verkabelt. IP-Adressen, Volumes und
+    Clusterdienstkonto sind eingerichtet. NODE2 ist ausgeschaltet, damit bis zur Erstellung des Clusters nur
+    ein Knoten auf die gemeinsamen Datenträger zugreift. Angeschlossen sind das neue Speichersystem ARRAY1
+    und das frühere Testsystem ARRAY2, das schon zweimal ausgefallen ist und nicht mehr gewartet wird.
   - >-
-    An den Switches hängen zwei Speichersysteme. ARRAY1 ist neu. ARRAY2 hat für Tests gedient; seitdem ist es zweimal dunkel geworden, niemand
-    repariert es mehr, und nichts Wichtiges liegt darauf. Es sollte auch nichts Wichtiges darauf geraten.
+    Aufgabe: Erstellen Sie den Cluster, installieren Sie Exchange, und nehmen Sie EVS1 noch heute für 150
+    Benutzer in Betrieb. Prüfen Sie im Assistenten für neue Servercluster das vorgeschlagene Quorum, bevor
+    Sie die Konfiguration übernehmen.
   - >-
-    Der Assistent für neue Servercluster schlägt ein Quorum vor. Sehen Sie sich die Seite mit dem Vorschlag an und ihre Schaltfläche. Einige Zeit
-    nach dem ersten Benutzer wird ARRAY2 endgültig dunkel, und später fällt der Knoten mit der Mail aus. Beides sollte niemanden länger als ein, zwei Minuten aufhalten.
+    Vorgaben: Speichern Sie nichts Wichtiges auf ARRAY2, denn das System wird nach der Inbetriebnahme von
+    EVS1 endgültig ausfallen. Später fällt auch der aktive Knoten aus. Keiner der beiden Ausfälle soll den
+    Betrieb länger als ein bis zwei Minuten unterbrechen.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Domäne corp.example, zuerst NODE1, dann NODE2, der noch aus ist" }
-  - { label: Konto, value: "svc-cluster, Kennwort Heart-8eat" }
-  - { label: ARRAY1, value: "Datenträger S, 100 GB, für Exchange; Datenträger Q, 2 GB" }
-  - { label: ARRAY2, value: "Datenträger T, 1 GB, Tests" }
-  - { label: MSDTC, value: "in der Cluster Group" }
-  - { label: Exchange, value: "auf beiden Knoten, C:\\Program Files\\Exchsrvr" }
-  - { label: Virtueller Server, value: "EVS1, 10.1.0.31, Maske 255.255.0.0, Netzwerk Public, Datenträger S, Daten in S:\\Exchsrvr" }
-  - { label: Gruppen von Exchange, value: "First Administrative Group, First Routing Group" }
+  - label: Cluster
+    value: >-
+      MAILCLUS, 10.1.0.30, Domäne corp.example, erster Knoten NODE1, zweiter Knoten NODE2 (ausgeschaltet)
+  - { label: Clusterdienstkonto, value: "svc-cluster, Kennwort Heart-8eat" }
+  - { label: ARRAY1, value: "Datenträger S (100 GB, für Exchange), Datenträger Q (2 GB)" }
+  - { label: ARRAY2, value: "Datenträger T (1 GB, für Tests)" }
+  - { label: MSDTC, value: "In der Gruppe Cluster Group" }
+  - { label: Exchange-Programmdateien, value: "C:\\Program Files\\Exchsrvr auf beiden Knoten" }
+  - label: Virtueller Exchange-Server
+    value: >-
+      EVS1, 10.1.0.31, Maske 255.255.0.0, Netzwerk Public, Datenträger S, Daten in S:\Exchsrvr
+  - { label: Exchange-Gruppen, value: "First Administrative Group, First Routing Group" }
 objectives:
   two:
-    title: Der Cluster hat zwei Knoten
+    title: Cluster mit zwei Knoten erstellen
     hints:
-      - Der Assistent nimmt den kleinsten NTFS-Datenträger, der größer als 50 MB ist. Welcher ist das, und wo liegt er?
-      - Auf der Seite „Vorgeschlagene Clusterkonfiguration“ bietet die Schaltfläche „Quorum“ jeden Datenträger an, den beide teilen könnten, und zwei Arten ohne Datenträger. Mit welcher sind zwei Knoten ein Cluster, und bleiben es, wenn einer ausfällt?
-      - - Öffnen Sie auf NODE1 die Clusterverwaltung, „Neuen Cluster erstellen“, mit den Namen aus dem Plan.
-        - Drücken Sie auf der Seite mit dem Vorschlag Quorum, wählen Sie Datenträger Q, OK, und gehen Sie weiter.
-        - Ist er fertig, schalten Sie NODE2 an der Vorderseite ein und warten auf Windows.
-        - Dann „Datei“, „Verbindung öffnen“, „Dem Cluster Knoten hinzufügen“, NODE2, Kennwort wie im Plan.
+      - >-
+        Der Assistent wählt als Quorum den kleinsten NTFS-Datenträger mit mehr als 50 MB. In welchem
+        Speichersystem befindet sich dieser Datenträger?
+      - >-
+        Auf der Seite „Vorgeschlagene Clusterkonfiguration“ können Sie über „Quorum“ einen gemeinsamen
+        Datenträger, ein lokales Quorum oder einen Hauptknotensatz auswählen. Mit welcher Option übersteht
+        ein Cluster mit zwei Knoten den Ausfall eines Knotens?
+      - - >-
+          Öffnen Sie auf NODE1 die Clusterverwaltung, und wählen Sie „Neuen Cluster erstellen“. Geben Sie
+          die Werte aus „Namen und Adressen“ ein.
+        - >-
+          Klicken Sie auf der Seite „Vorgeschlagene Clusterkonfiguration“ auf „Quorum“, wählen Sie
+          Datenträger Q aus, und klicken Sie auf „OK“. Schließen Sie den Assistenten ab.
+        - >-
+          Drücken Sie den Netzschalter an der Vorderseite von NODE2, und warten Sie, bis Windows gestartet
+          ist.
+        - >-
+          Wählen Sie „Datei“ > „Verbindung öffnen“ > „Dem Cluster Knoten hinzufügen“. Fügen Sie NODE2 hinzu,
+          und geben Sie das Kennwort des Clusterdienstkontos ein.
   mail:
-    title: Der virtuelle Server ist online, und die Benutzer haben Mail
+    title: Virtuellen Exchange-Server in Betrieb nehmen
     steps:
-      msdtc: MSDTC online in der Cluster Group
-      setup: Exchange-Setup auf dem ersten Knoten ausgeführt
-      name: EVS1 mit Adresse und Name online
-      attendant: Die Systemaufsicht von EVS1 online
-      store: Der Informationsspeicher online
+      msdtc: MSDTC in der Cluster Group online schalten
+      setup: Exchange-Setup auf dem ersten Knoten ausführen
+      name: IP-Adresse und Namen von EVS1 online schalten
+      attendant: Systemaufsicht online schalten
+      store: Informationsspeicher online schalten
     hints:
-      - Exchange-Setup verlangt zuerst eine Ressource des Clusters, und es will auf beiden Knoten laufen, auf einem nach dem anderen.
-      - MSDTC in der Cluster Group, abhängig vom Clusternamen und vom Quorumdatenträger. Dann zweimal Setup. Danach erspart Ihnen „Anwendung konfigurieren“ die Adresse und den Namen.
-      - - "Wählen Sie „Neu“, „Ressource“: MSDTC, Distributed Transaction Coordinator, Cluster Group, abhängig von Cluster Name und Disk Q; schalten Sie sie online."
-        - Führen Sie Setup auf NODE1 aus, dann auf NODE2.
-        - "„Datei“, „Anwendung konfigurieren“: neuer virtueller Server in der vorhandenen Gruppe mit Disk S, Gruppe EVS1, Name EVS1, Adresse 10.1.0.31, Anwendung später."
-        - Schalten Sie EVS1 online, fügen Sie EVS1 System Attendant hinzu, abhängig von EVS1 Network Name und Disk S, und schalten Sie auch sie online.
+      - >-
+        Exchange-Setup setzt eine Clusterressource voraus, die noch fehlt. Erstellen Sie diese Ressource,
+        und führen Sie Setup dann nacheinander auf beiden Knoten aus.
+      - >-
+        Erstellen Sie in der Cluster Group eine MSDTC-Ressource, die vom Clusternamen und vom
+        Quorumdatenträger abhängt. Führen Sie Setup auf beiden Knoten aus. Die Ressourcen für IP-Adresse und
+        Netzwerkname erstellen Sie anschließend mit „Anwendung konfigurieren“.
+      - - >-
+          Wählen Sie „Neu“ > „Ressource“, und erstellen Sie in der Cluster Group die Ressource MSDTC vom Typ
+          Distributed Transaction Coordinator. Fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu,
+          und schalten Sie die Ressource online.
+        - Führen Sie Exchange-Setup zuerst auf NODE1 und dann auf NODE2 aus.
+        - >-
+          Wählen Sie „Datei“ > „Anwendung konfigurieren“, und erstellen Sie einen virtuellen Server in der
+          vorhandenen Gruppe mit Disk S. Verwenden Sie EVS1 als Gruppen- und Netzwerknamen und 10.1.0.31 als
+          IP-Adresse. Erstellen Sie noch keine Anwendungsressource.
+        - >-
+          Schalten Sie EVS1 online. Erstellen Sie die Ressource EVS1 System Attendant mit Abhängigkeiten von
+          EVS1 Network Name und Disk S, und schalten Sie die Gruppe erneut online.
   array:
-    title: Das alte Speichersystem ist dunkel, und die Benutzer haben Mail
+    title: Ausfall des alten Speichersystems überstehen
     hints:
-      - Was von diesem Cluster steht auf ARRAY2? Die Eigenschaften des Clusters, Registerkarte „Quorum“, sagen es für den Teil, auf den es ankommt.
-      - Ein Quorum lässt sich ändern, während der Cluster läuft, solange er noch läuft. Danach muss ein Knoten ohne Quorum starten, damit er ein anderes bekommt.
-      - - Liegt das Quorum auf T, wählen Sie sofort Disk Q auf der Registerkarte „Quorum“.
-        - Steht der Cluster schon, beenden Sie den Dienst auf beiden Knoten, geben Sie an der Eingabeaufforderung von NODE1 net start clussvc /fixquorum ein, schalten Sie Disk Q online, wählen Sie sie als Quorum, beenden Sie den Dienst und starten Sie ihn ohne den Schalter auf NODE1, dann auf NODE2.
+      - >-
+        Ist der Cluster auf einen Datenträger in ARRAY2 angewiesen? Prüfen Sie in den Clustereigenschaften
+        die Registerkarte „Quorum“.
+      - >-
+        Sie können die Quorumressource im laufenden Betrieb wechseln. Wenn der Quorumdatenträger bereits
+        ausgefallen ist, müssen Sie zuerst einen Knoten ohne Quorum starten.
+      - - >-
+          Wenn sich das Quorum auf Disk T befindet und der Cluster noch läuft, wählen Sie jetzt auf der
+          Registerkarte „Quorum“ Disk Q aus. Die übrigen Schritte entfallen dann.
+        - >-
+          Wenn der Cluster ausgefallen ist, beenden Sie den Clusterdienst auf beiden Knoten. Führen Sie auf
+          NODE1 an der Eingabeaufforderung net start clussvc /fixquorum aus.
+        - Schalten Sie Disk Q online, und legen Sie diesen Datenträger als Quorumressource fest.
+        - >-
+          Beenden Sie den Clusterdienst, und starten Sie ihn ohne /fixquorum zuerst auf NODE1 und dann auf
+          NODE2.
         - Schalten Sie EVS1 online.
   node:
-    title: "{hit:node-lost|Der Knoten mit der Mail} ist ausgefallen, und die Benutzer haben wieder Mail"
+    title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
-      - Kann der Knoten, der übrig bleibt, ganz allein der Cluster sein?
-      - Darüber entscheidet ein Datenträger, den er sieht. Mit einem Hauptknotensatz bräuchte er eine zweite Stimme, und die gibt es nicht.
-      - - Lassen Sie die Zeit laufen.
-        - Ist das Quorum ein Hauptknotensatz, wählen Sie Disk Q als Quorum, solange beide Knoten aktiv sind.
+      - Kann der verbleibende Knoten das Quorum allein aufrechterhalten?
+      - >-
+        Mit einem Quorumdatenträger läuft der Cluster weiter, solange ein Knoten auf den Datenträger
+        zugreifen kann. Bei einem Hauptknotensatz mit zwei Knoten müssen dagegen beide in Betrieb sein.
+      - - >-
+          Wenn der Cluster einen Hauptknotensatz verwendet, legen Sie Disk Q als Quorumressource fest,
+          solange beide Knoten in Betrieb sind.
+        - Klicken Sie auf „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
 lessons:
-  - Der Assistent nimmt den kleinsten NTFS-Datenträger, der groß genug ist, wo immer er liegt. Er kennt Größen; welches Speichersystem halten soll, weiß er nicht.
-  - Auf einem Quorumdatenträger liegt fast nichts, und mit ihm steht der ganze Cluster, obwohl alle Knoten und alle Daten in Ordnung sind.
-  - Ein lokales Quorum ist für einen Knoten, ein Hauptknotensatz für drei und mehr. Für zwei Knoten mit gemeinsamem Speicher ist es ein Datenträger, im besten Speichersystem, das es gibt.
-  - Ein Quorum am falschen Ort ist kein Fehler, den man sieht. Ihn zu ändern kostet eine Minute, solange alles läuft.
+  - >-
+    Der Assistent wählt den kleinsten NTFS-Datenträger, der für das Quorum ausreicht. Die Zuverlässigkeit
+    des Speichersystems berücksichtigt er nicht.
+  - >-
+    Der Quorumdatenträger enthält nur wenige Daten, ist aber ein Single Point of Failure. Fällt er aus,
+    fällt der gesamte Cluster aus, auch wenn alle Knoten und Daten intakt sind.
+  - >-
+    Ein lokales Quorum eignet sich für einen einzelnen Knoten, ein Hauptknotensatz für mindestens drei
+    Knoten. Verwenden Sie bei zwei Knoten mit gemeinsamem Speicher einen Quorumdatenträger im
+    zuverlässigsten Speichersystem.
+  - >-
+    Ein ungeeigneter Quorumdatenträger macht sich erst bemerkbar, wenn er ausfällt. Solange der Cluster
+    fehlerfrei läuft, lässt sich das Quorum in einer Minute verschieben.

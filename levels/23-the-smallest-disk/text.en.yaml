@@ -1,67 +1,118 @@
-title: The smallest disk
-summary: A wizard that makes a cluster also chooses its quorum, by a rule of its own. See what it has chosen before you press Next.
+title: Choose the quorum disk
+summary: >-
+  The New Server Cluster Wizard selects a quorum disk automatically. Review the selection before you create
+  the cluster.
 briefing:
   - >-
-    Tuesday, eight o'clock. NODE1 and NODE2 are cabled and prepared, with addresses, volumes and an account for the service; NODE2 is switched off,
-    so that one node alone has the disks until there is a cluster. What is missing is that cluster, and Exchange on it. A hundred and fifty
-    people are to have their mail from EVS1 today.
+    Situation: It is 8:00 AM on Tuesday. NODE1 and NODE2 are cabled, and the IP addresses, volumes, and
+    Cluster service account are ready. NODE2 is turned off so that only one node can access the shared disks
+    until the cluster exists. Two storage arrays are connected. ARRAY1 is new, and ARRAY2 is a former test
+    system that has failed twice and is no longer maintained.
   - >-
-    Two arrays hang on the switches. ARRAY1 is new. ARRAY2 served for tests; it has gone dark twice since, nobody repairs it any more, and
-    nothing that matters is on it. Nothing that matters ought to come onto it either.
+    Task: Create the cluster, install Exchange, and bring EVS1 online for 150 users today. In the New Server
+    Cluster Wizard, review the proposed quorum before you accept the configuration.
   - >-
-    The New Server Cluster wizard proposes a quorum. Look at the page with the proposal, and at its button. Some time after the
-    first user ARRAY2 will go dark for good, and later the node with the mail will fail. Neither should stop anybody for more than a minute or two.
+    Constraints: Do not store anything important on ARRAY2, which will fail permanently after EVS1 comes
+    online. The active node will fail later. Neither failure should interrupt service for more than a minute
+    or two.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, domain corp.example, first NODE1, then NODE2, which is still off" }
-  - { label: Service account, value: "svc-cluster, password Heart-8eat" }
-  - { label: ARRAY1, value: "disk S, 100 GB, for Exchange; disk Q, 2 GB" }
-  - { label: ARRAY2, value: "disk T, 1 GB, tests" }
-  - { label: MSDTC, value: "in the Cluster Group" }
-  - { label: Exchange, value: "on both nodes, C:\\Program Files\\Exchsrvr" }
-  - { label: Virtual server, value: "EVS1, 10.1.0.31, mask 255.255.0.0, network Public, disk S, data in S:\\Exchsrvr" }
-  - { label: Groups of Exchange, value: "First Administrative Group, First Routing Group" }
+  - label: Cluster
+    value: >-
+      MAILCLUS, 10.1.0.30, domain corp.example, first node NODE1, second node NODE2 (turned off)
+  - { label: Cluster service account, value: "svc-cluster, password Heart-8eat" }
+  - { label: ARRAY1, value: "Disk S (100 GB, for Exchange), disk Q (2 GB)" }
+  - { label: ARRAY2, value: "Disk T (1 GB, for testing)" }
+  - { label: MSDTC, value: "In the Cluster Group" }
+  - { label: Exchange program files, value: "C:\\Program Files\\Exchsrvr on both nodes" }
+  - label: Exchange Virtual Server
+    value: EVS1, 10.1.0.31, mask 255.255.0.0, network Public, disk S, data in S:\Exchsrvr
+  - { label: Exchange groups, value: "First Administrative Group, First Routing Group" }
 objectives:
   two:
-    title: The cluster has two nodes
+    title: Create a two-node cluster
     hints:
-      - The wizard takes the smallest NTFS disk that is larger than 50 MB. Which one is that, and where is it?
-      - On the page “Proposed Cluster Configuration” the button “Quorum” offers every disk that both could share, and two kinds without a disk. Which of them lets two nodes be one cluster, and still be one when either fails?
-      - - On NODE1 open Cluster Administrator, “Create new cluster”, with the names of the plan.
-        - On the page with the proposal press “Quorum”, choose disk Q, OK, and go on.
-        - When it is done, switch NODE2 on, at its front, and wait for Windows.
-        - Then “File”, “Open Connection”, “Add nodes to cluster”, NODE2, password of the plan.
+      - >-
+        For the quorum, the wizard selects the smallest NTFS disk that is larger than 50 MB. Which array
+        contains that disk?
+      - >-
+        On the “Proposed Cluster Configuration” page, click “Quorum” to choose a shared disk, a local
+        quorum, or a majority node set. Which option lets a two-node cluster survive the failure of either
+        node?
+      - - >-
+          On NODE1, open Cluster Administrator and select “Create new cluster”. Enter the values listed
+          under “Names and addresses”.
+        - >-
+          On the “Proposed Cluster Configuration” page, click “Quorum”, select disk Q, and click “OK”.
+          Complete the wizard.
+        - Press the power button on the front of NODE2, and wait for Windows to start.
+        - >-
+          Select “File” > “Open Connection” > “Add nodes to cluster”. Add NODE2 and enter the Cluster
+          service account password.
   mail:
-    title: The virtual server is online and the users have mail
+    title: Bring the Exchange Virtual Server online
     steps:
-      msdtc: MSDTC online in the Cluster Group
-      setup: Exchange Setup run on the first node
-      name: EVS1 with address and name online
-      attendant: The System Attendant of EVS1 online
-      store: The Information Store online
+      msdtc: Bring MSDTC online in the Cluster Group
+      setup: Run Exchange Setup on the first node
+      name: Bring the EVS1 IP address and name online
+      attendant: Bring the System Attendant online
+      store: Bring the Information Store online
     hints:
-      - Exchange Setup wants a resource of the cluster first, and it wants to be run on both nodes, on one after the other.
-      - MSDTC in the Cluster Group, dependent on the Cluster Name and the quorum disk. Then Setup twice. Then “Configure Application” saves you the address and the name.
-      - - "Choose “New”, “Resource”: MSDTC, Distributed Transaction Coordinator, Cluster Group, dependent on Cluster Name and Disk Q; bring it online."
-        - Run Setup on NODE1, then on NODE2.
-        - "“File”, “Configure Application”: new virtual server in the existing group with Disk S, group EVS1, name EVS1, address 10.1.0.31, application later."
-        - Bring EVS1 online, add EVS1 System Attendant, dependent on EVS1 Network Name and Disk S, and bring it online.
+      - >-
+        Exchange Setup requires a cluster resource that does not exist yet. After you create it, run Setup
+        on both nodes, one at a time.
+      - >-
+        In the Cluster Group, create an MSDTC resource that depends on Cluster Name and the quorum disk. Run
+        Setup on each node, and then use “Configure Application” to create the IP Address and Network Name
+        resources.
+      - - >-
+          Select “New” > “Resource” and create a Distributed Transaction Coordinator resource named MSDTC in
+          the Cluster Group. Add Cluster Name and Disk Q as dependencies, and then bring the resource
+          online.
+        - Run Exchange Setup on NODE1 and then on NODE2.
+        - >-
+          Select “File” > “Configure Application” and create a virtual server in the existing group that
+          contains Disk S. Use EVS1 as the group name and network name, and 10.1.0.31 as the IP address. Do
+          not create an application resource yet.
+        - >-
+          Bring EVS1 online. Create the EVS1 System Attendant resource with dependencies on EVS1 Network
+          Name and Disk S, and then bring the group online again.
   array:
-    title: The old array is dark and the users have mail
+    title: Survive the failure of the old storage array
     hints:
-      - What of this cluster stands on ARRAY2? Cluster properties, tab “Quorum”, tells you about the part that counts.
-      - A quorum can be changed while the cluster runs, as long as it still does. After that, one node has to start without a quorum to be given another one.
-      - - If the quorum is on T, choose Disk Q on the tab “Quorum” at once.
-        - If the cluster has stopped already, stop the service on both nodes, write net start clussvc /fixquorum at the Command Prompt of NODE1, bring Disk Q online, choose it as quorum, stop the service, and start it without the switch on NODE1, then on NODE2.
+      - Does the cluster depend on a disk in ARRAY2? Check the “Quorum” tab in the cluster properties.
+      - >-
+        You can change the quorum resource while the cluster is running. If the quorum disk has already
+        failed, you must first start one node without a quorum.
+      - - >-
+          If the quorum is on Disk T and the cluster is still running, select Disk Q on the “Quorum” tab now
+          and skip the remaining steps.
+        - >-
+          If the cluster is down, stop the Cluster service on both nodes. On NODE1, run net start clussvc
+          /fixquorum at a command prompt.
+        - Bring Disk Q online and select it as the quorum resource.
+        - Stop the Cluster service, and then start it without /fixquorum, first on NODE1 and then on NODE2.
         - Bring EVS1 online.
   node:
-    title: "{hit:node-lost|The node with the mail} has failed and the users have mail again"
+    title: Survive the failure of {hit:node-lost|the active node}
     hints:
-      - Can the node that is left be the cluster all by itself?
-      - A disk that it sees decides that. With a majority node set it would need a second vote, and there is none.
-      - - Let the time run.
-        - If the quorum is a majority node set, choose Disk Q as the quorum while both nodes are up.
+      - Can the surviving node maintain quorum on its own?
+      - >-
+        With a quorum disk, the cluster keeps running as long as one node can access the disk. A two-node
+        majority node set requires both nodes.
+      - - >-
+          If the cluster uses a majority node set, change the quorum resource to Disk Q while both nodes are
+          up.
+        - Click “Next event” to skip ahead to the failure.
 lessons:
-  - The wizard takes the smallest NTFS disk that is large enough, wherever it is. It knows sizes; which array is to last it does not know.
-  - A quorum disk holds hardly anything, and the whole cluster stops with it, although all nodes and all data are well.
-  - A local quorum is for one node and a majority node set for three and more. For two nodes with common storage it is a disk, in the best array there is.
-  - A quorum in the wrong place is no fault that one sees. It costs a minute to change while all is well.
+  - >-
+    The wizard selects the smallest NTFS disk that is large enough for the quorum. It does not consider the
+    reliability of the storage array.
+  - >-
+    The quorum disk stores very little data, but it is a single point of failure. If it fails, the entire
+    cluster stops, even if all nodes and data disks are healthy.
+  - >-
+    A local quorum is intended for a single node, and a majority node set is intended for three or more
+    nodes. For two nodes with shared storage, use a quorum disk on your most reliable array.
+  - >-
+    Placing the quorum on an unreliable disk causes no symptoms until that disk fails. While the cluster is
+    healthy, moving the quorum takes only a minute.

@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Setup where the virtual server is: it says no, and nothing is lost (E-76).
+  # Runs Setup on the active node. The command is rejected and causes no downtime (E-76).
   - id: the-busy-node-first
     insert:
       - after: start
@@ -12,17 +12,18 @@ blunders:
               path: C:\Program Files\Exchsrvr
     expect: { outcome: won, medal: gold, refused: exchange.evsOnNode }
 
-  # Half done is done for today: the virtual server runs, on the one node that it can still run on (E-77).
+  # Stops halfway, leaving only one node that can run the virtual server (E-77).
   - id: leaves-it-half-done
     leaveOut: [other]
     expect: { outcome: lost, unmet: [both-nodes, survive] }
 
-  # The new files are there, the virtual server is moved and stays an old one: it comes online nowhere but at home (E-77).
+  # Moves the virtual server without upgrading it, so it can run only on its original node (E-77).
   - id: forgets-the-virtual-server
     leaveOut: [upgrade]
     expect: { outcome: lost, unmet: [both-nodes] }
 
-  # Moved as it is, online, like for every failover before: it fails on the new files until somebody takes it offline (E-77).
+  # Moves the virtual server while it is online. It fails on the upgraded node until it is taken offline
+  # (E-77).
   - id: moves-it-online
     leaveOut: [offline, move]
     insert:
@@ -32,7 +33,7 @@ blunders:
           - { wait: 1m, patience: 10m, do: { type: offlineGroup, group: EVS1 } }
     expect: { outcome: won }
 
-  # Everything is upgraded, and EVS1 goes back to where it has always been, over again for a look, and home.
+  # Moves EVS1 three more times after the upgrade is complete.
   - id: goes-home
     insert:
       - after: other
@@ -42,7 +43,7 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 1500 } }
 
-  # "An upgrade is maintenance": the virtual server is offline before Setup has begun, and stays so for as long as Setup takes.
+  # Takes the virtual server offline before running Setup and leaves it offline until Setup finishes.
   - id: offline-first
     leaveOut: [offline, move]
     insert:

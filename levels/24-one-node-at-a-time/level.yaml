@@ -31,7 +31,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths, a heartbeat cable of its own: the wiring is as it should be.
+# The cluster has two power feeds, two storage paths and a dedicated heartbeat cable.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -68,7 +68,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Both nodes and the virtual server are of Exchange 2000 (E-77); three hundred people use it.
+# Both nodes and the virtual server run Exchange 2000 (E-77) and serve 300 users.
 past:
   presets:
     - windows-prepared
@@ -79,7 +79,8 @@ past:
     - first-evs
   lasts: 72h
 
-# Of Exchange 2003 are nodes; a virtual server that was left behind has no node to run on any more (E-77).
+# exchangeInstalled counts only upgraded nodes. The virtual server must be upgraded too, or it cannot run on
+# either node (E-77).
 objectives:
   - id: first-node
     need: { kind: exchangeInstalled, nodes: 1 }
@@ -93,7 +94,7 @@ objectives:
     need: { kind: faultSurvived, fault: node-lost }
     after: [whole]
 
-# Whoever is half done by then has one node too few.
+# If the upgrade is incomplete when this fault occurs, EVS1 cannot fail over.
 faults:
   - id: node-lost
     kind: power

@@ -1,4 +1,5 @@
-# The idle node first; the virtual server is away only for its own upgrade; then the node that it has left (E-76, E-77).
+# Upgrade the passive node, the virtual server, and then the remaining node. EVS1 is offline only for its own
+# upgrade (E-76, E-77).
 steps:
   - name: idle
     do:

@@ -1,55 +1,83 @@
-title: Ein Knoten nach dem anderen
-summary: Ein Cluster mit Exchange 2000 soll bis Mittag Exchange Server 2003 ausführen, in einem Haus, das nie schließt. Aktualisieren Sie ihn, und zählen Sie die Minuten, die jemand bemerkt.
+title: Knoten nacheinander aktualisieren
+summary: >-
+  Aktualisieren Sie den Cluster eines Krankenhauses mit möglichst geringer Ausfallzeit von Exchange 2000 auf
+  Exchange Server 2003.
 briefing:
   - >-
-    Samstag, acht Uhr, in einem Krankenhaus. NODE1 und NODE2 führen Exchange 2000 aus, EVS1 arbeitet auf NODE1, und dreihundert Menschen benutzen ihn
-    rund um die Uhr. Es gibt keine Stunde, in der niemand Mail liest, also auch kein Wartungsfenster.
+    Situation: Es ist Samstag, 8:00 Uhr. Im Cluster des Krankenhauses läuft auf NODE1 und NODE2 Exchange
+    2000. EVS1 befindet sich auf NODE1 und wird von 300 Benutzern rund um die Uhr verwendet. Ein
+    Wartungsfenster gibt es daher nicht.
   - >-
-    Zweierlei muss neu werden, und für jedes gibt es ein eigenes Werkzeug: die Programmdateien eines Knotens durch Exchange-Setup, der virtuelle Server
-    durch einen Befehl der Clusterverwaltung. Setup braucht etwa eine Viertelstunde. Das Aktualisieren des virtuellen Servers dauert einen Augenblick.
+    Aufgabe: Aktualisieren Sie den Cluster auf Exchange Server 2003. Für die Programmdateien verwenden Sie
+    Exchange-Setup, das pro Knoten etwa 15 Minuten benötigt. Den virtuellen Exchange-Server aktualisieren
+    Sie in wenigen Augenblicken in der Clusterverwaltung.
   - >-
-    Alte Dateien führen einen alten virtuellen Server aus, neue einen neuen. Dazwischen gibt es nur einen Knoten, der ihn tragen kann. Bleiben
-    Sie nicht lange dazwischen: Gut eine Stunde nachdem der erste Knoten fertig ist, fällt der Knoten aus, der EVS1 dann trägt.
+    Vorgaben: Ein virtueller Server läuft nur auf einem Knoten mit derselben Exchange-Version. Solange sich
+    die Versionen der Knoten unterscheiden, ist daher kein Failover möglich. Halten Sie diese Phase kurz,
+    denn schon 70 Minuten nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Server, value: "EVS1, 10.1.0.31, auf NODE1; 300 Menschen" }
-  - { label: Jetzt, value: "Exchange 2000 auf beiden Knoten, in C:\\Program Files\\Exchsrvr" }
-  - { label: Danach, value: "Exchange Server 2003 auf beiden Knoten und für EVS1" }
-  - { label: Wo EVS1 am Ende ist, value: "auf einem der beiden Knoten" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1, 300 Benutzer" }
+  - { label: Aktuelle Version, value: "Exchange 2000 auf beiden Knoten, in C:\\Program Files\\Exchsrvr" }
+  - { label: Zielversion, value: "Exchange Server 2003 für beide Knoten und EVS1" }
+  - { label: Zielknoten für EVS1, value: "Beliebig" }
 objectives:
   first-node:
-    title: Ein Knoten hat die Programmdateien von Exchange Server 2003
+    title: Ersten Knoten auf Exchange Server 2003 aktualisieren
     hints:
-      - Welcher der beiden Knoten könnte eine Weile fehlen, ohne dass es jemand bemerkt?
-      - Exchange-Setup weigert sich auf dem Knoten, auf dem der virtuelle Server ist. Auf dem anderen bietet es die Aktualisierung an, während EVS1 weiterarbeitet.
-      - - Öffnen Sie NODE2, „Start“, „Exchange-CD“, „Setup“.
-        - Stimmen Sie dem Lizenzvertrag zu, lassen Sie die Aktion „Aktualisieren“ stehen, und warten Sie, bis Setup fertig ist.
-        - EVS1 bleibt währenddessen online.
+      - Welchen Knoten können Sie außer Betrieb nehmen, ohne die Benutzer zu beeinträchtigen?
+      - >-
+        Exchange-Setup kann keinen Knoten aktualisieren, auf dem sich ein virtueller Server befindet. Den
+        passiven Knoten können Sie aktualisieren, während EVS1 online bleibt.
+      - - Wählen Sie auf NODE2 „Start“ > „Exchange-CD“ > „Setup“.
+        - Stimmen Sie dem Lizenzvertrag zu, und behalten Sie die Aktion „Aktualisieren“ bei.
+        - Lassen Sie EVS1 online, und warten Sie, bis Setup abgeschlossen ist.
   both-nodes:
-    title: Beide Knoten haben die Programmdateien von Exchange Server 2003
+    title: Zweiten Knoten auf Exchange Server 2003 aktualisieren
     hints:
-      - Setup weigert sich auf NODE1 noch immer, wegen EVS1. Was muss EVS1 sein, damit er auf NODE2 leben kann?
-      - Schalten Sie ihn offline, verschieben, aktualisieren und schalten Sie ihn online, in dieser Folge und ohne Pause. Erst dann ist NODE1 frei für Setup.
-      - - Schalten Sie EVS1 in der Clusterverwaltung offline, dann „Gruppe verschieben“.
-        - Klicken Sie unter Ressourcen mit der rechten Maustaste auf EVS1 System Attendant, „Virtuellen Exchange-Server aktualisieren“, „Ja“.
+      - >-
+        Solange sich EVS1 auf NODE1 befindet, können Sie diesen Knoten nicht aktualisieren. Was ist
+        erforderlich, damit EVS1 auf NODE2 laufen kann?
+      - >-
+        Schalten Sie EVS1 offline, verschieben und aktualisieren Sie ihn, und schalten Sie ihn sofort wieder
+        online. Danach können Sie Setup auf NODE1 ausführen.
+      - - >-
+          Schalten Sie die Gruppe EVS1 in der Clusterverwaltung offline, und wählen Sie dann „Gruppe
+          verschieben“.
+        - >-
+          Klicken Sie unter „Ressourcen“ mit der rechten Maustaste auf EVS1 System Attendant, und wählen Sie
+          „Virtuellen Exchange-Server aktualisieren“. Bestätigen Sie mit „Ja“.
         - Schalten Sie EVS1 online.
-        - Führen Sie dann Exchange-Setup auf NODE1 aus.
+        - Führen Sie Exchange-Setup auf NODE1 aus.
   whole:
-    title: Die Benutzer haben Mail, und jeder der beiden Knoten könnte sie tragen
+    title: Redundanz wiederherstellen
     hints:
-      - Ist EVS1 online? Was fehlt nach der oberen Leiste?
-      - Ein alter virtueller Server startet nicht auf neuen Dateien, und das Ereignisprotokoll sagt es. Ein neuer startet jetzt auf beiden Knoten.
-      - - Ist EVS1 offline oder fehlgeschlagen, schalten Sie ihn offline, sehen Sie nach, ob er aktualisiert ist, und schalten Sie ihn online.
-        - Arbeitet Setup noch auf NODE1, warten Sie darauf.
+      - Prüfen Sie, ob EVS1 online ist und ob die obere Leiste noch Risiken anzeigt.
+      - >-
+        Ein virtueller Server mit Exchange 2000 kann auf einem aktualisierten Knoten nicht starten. Der
+        Fehler wird im Ereignisprotokoll vermerkt. Nach der Aktualisierung kann der virtuelle Server auf
+        beiden Knoten laufen.
+      - - >-
+          Wenn EVS1 nicht läuft, schalten Sie die gesamte Gruppe offline. Aktualisieren Sie bei Bedarf den
+          virtuellen Server, und schalten Sie die Gruppe wieder online.
+        - Falls Setup auf NODE1 noch läuft, warten Sie, bis es abgeschlossen ist.
   survive:
-    title: "{hit:node-lost|Der Knoten mit der Mail} ist ausgefallen, und die Benutzer haben wieder Mail"
+    title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
-      - Ist nichts mehr gefährdet, bleibt nichts zu tun.
-      - Beobachten Sie den Besitzer von EVS1 in der Clusterverwaltung des anderen Knotens.
-      - - Stellen Sie das Tempo auf das nächste Ereignis.
-        - Schlägt EVS1 auf dem anderen Knoten fehl, führen Sie dort Exchange-Setup aus.
+      - Wenn die obere Leiste keine Risiken anzeigt, müssen Sie nichts weiter tun.
+      - Öffnen Sie die Clusterverwaltung auf dem passiven Knoten, um das Failover von EVS1 zu beobachten.
+      - - Klicken Sie auf „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - Wenn EVS1 auf dem verbleibenden Knoten nicht startet, führen Sie dort Exchange-Setup aus.
 lessons:
-  - Knoten werden einer nach dem anderen aktualisiert, während die Mail weitergeht. Die Benutzer bemerken nur den Schritt dazwischen.
-  - Dateien und virtueller Server sind zwei Aktualisierungen. Die Reihenfolge ist freier Knoten, virtueller Server, frei gewordener Knoten.
-  - Zwischen dem ersten und dem letzten Knoten hat der Cluster kein Failover. So etwas beginnt man nur, wenn die Zeit reicht, es zu beenden.
-  - Einen Rückweg gibt es nicht. Ein aktualisierter virtueller Server läuft nicht mehr auf den alten Dateien; die Sicherung gehört deshalb vor den ersten Schritt.
+  - >-
+    Bei einem parallelen Update (Rolling Upgrade) aktualisieren Sie die Knoten nacheinander im laufenden
+    Betrieb. Ausfallzeit entsteht nur beim Verschieben und Aktualisieren des virtuellen Servers.
+  - >-
+    Die Programmdateien und der virtuelle Server werden getrennt aktualisiert. Aktualisieren Sie zuerst den
+    passiven Knoten, dann den virtuellen Server und zuletzt den anderen Knoten.
+  - >-
+    Solange die beiden Knoten unterschiedliche Exchange-Versionen ausführen, ist kein Failover möglich.
+    Beginnen Sie die Aktualisierung nur, wenn Sie genug Zeit haben, sie abzuschließen.
+  - >-
+    Die Aktualisierung lässt sich nicht rückgängig machen, und ein aktualisierter virtueller Server läuft
+    nicht mehr unter Exchange 2000. Erstellen Sie daher vorher eine Sicherung.

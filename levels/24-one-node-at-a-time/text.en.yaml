@@ -1,55 +1,77 @@
-title: One node at a time
-summary: A cluster of Exchange 2000 is to run Exchange Server 2003 by noon, in a house that never closes. Upgrade it, and count the minutes that people notice.
+title: Perform a rolling upgrade
+summary: >-
+  Upgrade a hospital’s cluster from Exchange 2000 to Exchange Server 2003 with as little downtime as
+  possible.
 briefing:
   - >-
-    Saturday, eight o'clock, in a hospital. NODE1 and NODE2 run Exchange 2000, EVS1 works on NODE1, and three hundred people use it
-    around the clock. There is no hour in which nobody reads mail, so there is no window for maintenance either.
+    Situation: It is 8:00 AM on Saturday. The hospital’s cluster runs Exchange 2000 on NODE1 and NODE2. EVS1
+    is on NODE1 and serves 300 users around the clock, so there is no maintenance window.
   - >-
-    Two things have to become new, and each has a tool of its own: the program files of a node, by Exchange Setup, and the virtual server, by a
-    command of Cluster Administrator. Setup takes about a quarter of an hour. The upgrade of the virtual server takes a moment.
+    Task: Upgrade the cluster to Exchange Server 2003. Use Exchange Setup to upgrade the program files,
+    which takes about 15 minutes per node. Use Cluster Administrator to upgrade the Exchange Virtual Server,
+    which takes only a moment.
   - >-
-    Old files run an old virtual server and new files a new one. In between there is one node only that can carry it. Do not stay
-    in between for long: a good hour after the first node is done, whatever node carries EVS1 will fail.
+    Constraints: A virtual server runs only on a node that has the same Exchange version, so EVS1 cannot
+    fail over while the nodes run different versions. Keep this period short. The active node can fail as
+    early as 70 minutes after you upgrade the first node.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Virtual server, value: "EVS1, 10.1.0.31, on NODE1; 300 people" }
-  - { label: Now, value: "Exchange 2000 on both nodes, in C:\\Program Files\\Exchsrvr" }
-  - { label: Afterwards, value: "Exchange Server 2003 on both nodes and for EVS1" }
-  - { label: Where EVS1 is to end, value: "on either node" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1, 300 users" }
+  - { label: Current version, value: "Exchange 2000 on both nodes, in C:\\Program Files\\Exchsrvr" }
+  - { label: Target version, value: "Exchange Server 2003 for both nodes and EVS1" }
+  - { label: Final owner of EVS1, value: "Either node" }
 objectives:
   first-node:
-    title: A node has the program files of Exchange Server 2003
+    title: Upgrade one node to Exchange Server 2003
     hints:
-      - Which of the two nodes could be away for a while without anybody noticing?
-      - Exchange Setup refuses the node on which the virtual server is. On the other one it offers to upgrade, while EVS1 goes on working.
-      - - Open NODE2, “Start”, “Exchange CD”, “Setup”.
-        - Accept the licence, leave the action at Upgrade, and wait until Setup is done.
-        - Leave EVS1 online meanwhile.
+      - Which node can you take out of service without affecting users?
+      - >-
+        Exchange Setup cannot upgrade a node that hosts a virtual server. You can upgrade the passive node
+        while EVS1 stays online.
+      - - On NODE2, select “Start” > “Exchange CD” > “Setup”.
+        - Accept the license agreement, and leave the action set to “Upgrade”.
+        - Leave EVS1 online while you wait for Setup to finish.
   both-nodes:
-    title: Both nodes have the program files of Exchange Server 2003
+    title: Upgrade the second node to Exchange Server 2003
     hints:
-      - Setup still refuses NODE1 because of EVS1. What must EVS1 be so that it can live on NODE2?
-      - Take it offline, move it, upgrade it and bring it online, in this order and without a break. Only then is NODE1 free for Setup.
-      - - In Cluster Administrator take EVS1 offline, then “Move Group”.
-        - Under Resources right-click EVS1 System Attendant, “Upgrade Exchange Virtual Server”, “Yes”.
+      - You cannot upgrade NODE1 while it hosts EVS1. What must you do before EVS1 can run on NODE2?
+      - >-
+        Take EVS1 offline, move it, upgrade it, and bring it back online without delay. You can then run
+        Setup on NODE1.
+      - - In Cluster Administrator, take the EVS1 group offline, and then select “Move Group”.
+        - >-
+          Under “Resources”, right-click EVS1 System Attendant and select “Upgrade Exchange Virtual Server”.
+          Click “Yes” to confirm.
         - Bring EVS1 online.
-        - Then run Exchange Setup on NODE1.
+        - Run Exchange Setup on NODE1.
   whole:
-    title: Users have mail, and either node could carry it
+    title: Restore redundancy
     hints:
-      - Is EVS1 online? What does the top bar say is missing?
-      - An old virtual server does not start on new files, and the event log says so. A new one starts on both nodes now.
-      - - If EVS1 is offline or failed, take it offline, see that it is upgraded, and bring it online.
-        - If Setup still works on NODE1, wait for it.
+      - Verify that EVS1 is online, and check the top bar for remaining risks.
+      - >-
+        An Exchange 2000 virtual server cannot start on an upgraded node, and the event log records the
+        error. After you upgrade the virtual server, it can run on either node.
+      - - >-
+          If EVS1 is not running, take the entire group offline, upgrade the virtual server if necessary,
+          and bring the group online.
+        - If Setup is still running on NODE1, wait for it to finish.
   survive:
-    title: "{hit:node-lost|The node with the mail} has failed and the users have mail again"
+    title: Survive the failure of {hit:node-lost|the active node}
     hints:
-      - If nothing is at risk, nothing has to be done.
-      - Watch the owner of EVS1 in Cluster Administrator on the other node.
-      - - Set the pace to the next event.
-        - If EVS1 fails on the other node, run Exchange Setup there.
+      - If the top bar shows no risks, no further action is required.
+      - Open Cluster Administrator on the passive node to watch EVS1 fail over.
+      - - Click “Next event” to skip ahead to the failure.
+        - If EVS1 fails to start on the surviving node, run Exchange Setup on that node.
 lessons:
-  - Nodes are upgraded one after the other while the mail goes on. People notice no more than the step in between.
-  - Files and virtual server are two upgrades. The order is idle node, virtual server, node that has become idle.
-  - Between the first node and the last the cluster has no failover. Begin such a thing only when there is time to finish it.
-  - There is no way back. An upgraded virtual server does not run on the old files, so the backup belongs before the first step.
+  - >-
+    In a rolling upgrade, you upgrade one node at a time while the other node serves users. Downtime occurs
+    only while you move and upgrade the virtual server.
+  - >-
+    The program files and the virtual server are upgraded separately. Upgrade the passive node first, then
+    the virtual server, and finally the remaining node.
+  - >-
+    Failover is not possible while the two nodes run different Exchange versions. Start an upgrade only if
+    you have time to finish it.
+  - >-
+    The upgrade cannot be undone, and an upgraded virtual server cannot run on an Exchange 2000 node. Create
+    a backup before you begin.

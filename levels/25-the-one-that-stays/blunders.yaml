@@ -1,21 +1,21 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # One node, and still a disk without which it is none (T-2, Q-46): nobody is left who could have it otherwise.
+  # Keeps the quorum on the failing disk, so the cluster stops when the disk fails (T-2, Q-46).
   - id: keeps-the-disk
     leaveOut: [local, quorum, tidy]
     expect: { outcome: lost, unmet: [disk], loss: { kind: diagnosis, userMinutes: 10000 } }
 
-  # The resource is there and online; the cluster has not been told that it is the quorum (Q-5).
+  # Creates the Local Quorum resource but does not designate it as the quorum (Q-5).
   - id: makes-it-only
     leaveOut: [quorum, tidy]
     expect: { outcome: lost, unmet: [disk] }
 
-  # The dead disk is still a resource of the Cluster Group.
+  # Leaves the failed disk in the Cluster Group.
   - id: leaves-the-disk-behind
     leaveOut: [tidy]
     expect: { outcome: lost, unmet: [calm] }
 
-  # The quorum first: a local one is for a node that is alone (Q-1).
+  # Tries to switch to a local quorum before evicting the second node (Q-1).
   - id: quorum-first
     leaveOut: [local, quorum]
     insert:
@@ -38,12 +38,12 @@ blunders:
           - { do: { type: setQuorum, resource: Local Quorum } }
     expect: { outcome: won, medal: gold, refused: quorum.localNeedsOneNode }
 
-  # Nobody takes over, so nobody comes to fetch the plugs either.
+  # Waits for a failover that cannot happen instead of restoring power.
   - id: waits-for-a-failover
     leaveOut: [restore]
     expect: { outcome: lost, unmet: [again] }
 
-  # The node is switched off with the mail on it.
+  # Turns off the node while it still hosts EVS1.
   - id: pulls-it-out-from-under
     leaveOut: [move, stop]
     insert:
@@ -52,7 +52,7 @@ blunders:
           - { do: { type: holdPowerButton, device: NODE2 } }
     expect: { outcome: won, loss: { kind: ownAction, userMinutes: 190 } }
 
-  # Nobody listens for the pager for a quarter of an hour.
+  # Ignores the pager for 15 minutes.
   - id: has-lunch
     leaveOut: [restore]
     insert:
@@ -63,7 +63,7 @@ blunders:
           - { wait: 10s, patience: 1m, do: { type: pressPowerButton, device: NODE1 } }
     expect: { outcome: won, medal: bronze }
 
-  # Four minutes go by before somebody is in the room.
+  # Takes four minutes to reach the rack room.
   - id: walks-slowly
     leaveOut: [restore]
     insert:
@@ -74,7 +74,7 @@ blunders:
           - { wait: 10s, patience: 1m, do: { type: pressPowerButton, device: NODE1 } }
     expect: { outcome: won, medal: silver }
 
-  # Only when the disk is dead does somebody think of it: the service starts without a quorum, once, and gets another one (Q-41, Q-46).
+  # Waits until the disk has failed, and then uses /fixquorum to change the quorum (Q-41, Q-46).
   - id: after-the-fact
     leaveOut: [local, quorum, tidy]
     insert:

@@ -29,7 +29,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths, a heartbeat cable of its own: the wiring is as it should be.
+# The cluster has two power feeds, two storage paths and a dedicated heartbeat cable.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -67,7 +67,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Two nodes and a quorum disk (T-2); the mail is on the one that has to go. MSDTC has a disk of its own, so that nothing stands on Q but the quorum.
+# A two-node cluster with a quorum disk (T-2). EVS1 is on the node that must be evicted. MSDTC has its own
+# disk, so Disk Q holds only the quorum.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc-apart, exchange-on-node1, exchange-on-node2, first-evs]
   steps:
@@ -90,7 +91,8 @@ objectives:
     need: { kind: faultSurvived, fault: plugs-pulled }
     after: [service]
 
-# What one node must live through by itself: a local quorum needs no disk (Q-1), a service starts again (W-25), a server too, if somebody presses its button.
+# A single node can recover from all three faults. A local quorum needs no shared disk (Q-1), the service
+# restarts automatically (W-25), and the trainee can restore power.
 faults:
   - id: quorum-disk
     kind: disk

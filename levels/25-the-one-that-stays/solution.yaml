@@ -1,4 +1,5 @@
-# The mail moves, the other node is taken out (N-28, N-29), and the quorum comes home to the one that is left (T-1, Q-1, Q-5); after that there is only restarting.
+# Move EVS1, evict NODE2 (N-28, N-29), and switch to a local quorum (T-1, Q-1, Q-5). From then on, recovery
+# relies on restarts.
 steps:
   - { name: move, do: { type: moveGroup, group: EVS1, to: NODE1 } }
   - { name: stop, patience: 10m, wait: 5m, do: { type: shutDownComputer, node: NODE2 } }

@@ -1,59 +1,103 @@
-title: Einer bleibt
-summary: Der zweite Server wird abgeholt, und der Quorumdatenträger hält nicht mehr lange. Machen Sie einen Cluster aus einem Knoten, der weiß, dass er allein ist, und sehen Sie, was er übersteht.
+title: Auf Einzelknotencluster umstellen
+summary: >-
+  Der zweite Knoten wird abgegeben, und der Quorumdatenträger droht auszufallen. Stellen Sie auf einen
+  Knoten mit lokalem Quorum um, und beobachten Sie, welche Ausfälle er übersteht.
 briefing:
   - >-
-    Freitag, acht Uhr. Die Zweigstelle wird kleiner. Die Zentrale will NODE2 zurück, und auf ihm liegt die Mail von 120 Menschen. NODE1
-    bleibt, allein. Aus einem virtuellen Exchange-Server wird kein gewöhnlicher, also bleibt es ein Cluster, mit einem einzigen Knoten.
+    Situation: Es ist Freitag, 8:00 Uhr. Die Zweigstelle wird verkleinert und muss NODE2 an die Zentrale
+    zurückgeben. Dieser Knoten stellt derzeit 120 Postfächer bereit. Außerdem meldet das Speichersystem seit
+    Wochen Fehler auf dem Quorumdatenträger (Datenträger 1), und für Ersatz fehlt das Budget.
   - >-
-    Seit Wochen klagt das Speichersystem über Datenträger 1, und das ist der Quorumdatenträger; einen neuen bezahlt niemand. Zwei Knoten brauchen
-    einen Datenträger, der entscheidet, wer recht hat. Ein Knoten hat niemanden, mit dem er streiten könnte; sein Quorum kann auf seinem Systemdatenträger liegen.
+    Aufgabe: Entfernen Sie NODE2 aus dem Cluster, und betreiben Sie NODE1 als Einzelknotencluster. Da ein
+    einzelner Knoten keinen gemeinsamen Quorumdatenträger benötigt, können Sie das Quorum auf seinen
+    Systemdatenträger verlegen.
   - >-
-    Ein Failover gibt es ab jetzt nicht mehr. Was endet, muss wieder starten, von selbst, wo es geht, und wo nicht, von Ihrer Hand.
+    Vorgaben: Der Cluster muss bestehen bleiben, weil sich ein virtueller Exchange-Server nicht in einen
+    eigenständigen Server umwandeln lässt. Ein Failover ist künftig nicht mehr möglich. Ausgefallene
+    Komponenten, die nicht automatisch neu starten, müssen Sie manuell starten.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30; NODE1 bleibt, NODE2 geht" }
-  - { label: EVS1, value: "120 Menschen, auf NODE2, Disk S" }
-  - { label: Quorum, value: "Disk Q (Datenträger 1), danach Lokales Quorum; Disk T gehört MSDTC und ist gesund" }
-  - { label: Netzteile von NODE1, value: "PSU1 in PDU-A, OUT1; PSU2 in UPS-A, OUT3" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30 (NODE1 behalten, NODE2 entfernen)" }
+  - { label: EVS1, value: "120 Benutzer, auf NODE2, Disk S" }
+  - label: Quorum
+    value: >-
+      Ersetzen Sie Disk Q (Datenträger 1) durch ein lokales Quorum. Disk T ist intakt und wird von MSDTC
+      verwendet.
+  - { label: Netzteile von NODE1, value: "PSU1 an OUT1 von PDU-A, PSU2 an OUT3 von UPS-A" }
 objectives:
   alone:
-    title: NODE2 gehört nicht mehr zum Cluster
+    title: NODE2 aus dem Cluster entfernen
     hints:
-      - Ein Knoten wird entfernt, wenn sein Clusterdienst nicht mehr läuft. Was liegt noch auf ihm?
-      - Verschieben Sie EVS1 auf NODE1, und warten Sie, bis er dort online ist. Beenden Sie dann den Clusterdienst von NODE2, oder fahren Sie den Server herunter.
-      - - Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf EVS1, „Gruppe verschieben“.
-        - Dann auf NODE2, „Clusterdienst beenden“, und wenn er ausgefallen ist, „Knoten entfernen“.
+      - >-
+        Bevor Sie einen Knoten entfernen, müssen Sie seinen Clusterdienst beenden. Welche Gruppen laufen
+        noch auf NODE2?
+      - >-
+        Verschieben Sie EVS1 auf NODE1, und warten Sie, bis die Gruppe online ist. Beenden Sie dann den
+        Clusterdienst auf NODE2, oder fahren Sie den Server herunter.
+      - - >-
+          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf EVS1, und wählen Sie „Gruppe
+          verschieben“.
+        - >-
+          Wählen Sie im Kontextmenü von NODE2 „Clusterdienst beenden“. Sobald der Dienst beendet ist, wählen
+          Sie „Knoten entfernen“.
   disk:
-    title: Der Quorumdatenträger ist ausgefallen, und alle Benutzer haben Mail
+    title: Ausfall des Quorumdatenträgers überstehen
     hints:
-      - Wozu braucht der Cluster Disk Q, jetzt, da es nur einen Knoten gibt?
-      - Nur ein Cluster mit einem Knoten darf ein lokales Quorum haben. Es ist eine Ressource wie andere, und dem Cluster muss gesagt werden, dass er sie benutzen soll.
-      - - Erstellen Sie in der Gruppe Cluster Group eine Ressource vom Typ Lokales Quorum, und schalten Sie sie online.
-        - Öffnen Sie dann die Eigenschaften des Clusters, Quorum, und wählen Sie sie.
-        - War der Datenträger schneller, starten Sie den Clusterdienst von NODE1 mit /fixquorum, tun dasselbe, löschen Disk Q und starten den Dienst noch einmal ohne den Schalter.
+      - Wird Disk Q noch benötigt, wenn der Cluster nur einen Knoten hat?
+      - >-
+        Ein lokales Quorum ist nur in einem Einzelknotencluster möglich. Erstellen Sie es wie jede andere
+        Ressource, und legen Sie es dann als Quorumressource fest.
+      - - >-
+          Erstellen Sie in der Cluster Group eine Ressource vom Typ „Lokales Quorum“, und schalten Sie sie
+          online.
+        - >-
+          Öffnen Sie die Clustereigenschaften, und wählen Sie auf der Registerkarte „Quorum“ die neue
+          Ressource aus.
+        - >-
+          Wenn der Datenträger bereits ausgefallen ist, starten Sie den Clusterdienst auf NODE1 mit
+          /fixquorum, und führen Sie die vorherigen Schritte aus. Löschen Sie dann Disk Q, und starten Sie
+          den Dienst ohne den Parameter neu.
   calm:
-    title: Die Gruppe Cluster Group ist online
+    title: Cluster Group online halten
     hints:
-      - Der Datenträger ist tot. Wartet in der Gruppe noch etwas auf ihn?
-      - Disk Q ist eine Ressource der Gruppe Cluster Group, bis jemand sie löscht.
-      - - Nehmen Sie Disk Q in der Clusterverwaltung offline, und löschen Sie sie, am besten bevor sie ausfällt.
-        - MSDTC hängt an Disk T und vermisst sie nicht.
-        - Ist die Gruppe bis dahin fehlgeschlagen, löschen Sie den Datenträger und schalten Sie die Gruppe online.
+      - Enthält die Cluster Group noch eine Ressource für den ausgefallenen Datenträger?
+      - Die Ressource Disk Q bleibt in der Cluster Group, bis Sie sie löschen.
+      - - >-
+          Schalten Sie Disk Q in der Clusterverwaltung offline, und löschen Sie die Ressource möglichst noch
+          vor dem Ausfall. MSDTC verwendet Disk T und ist daher nicht betroffen.
+        - >-
+          Wenn die Gruppe bereits fehlgeschlagen ist, löschen Sie Disk Q, und schalten Sie die Gruppe danach
+          online.
   service:
-    title: Der Clusterdienst von NODE1 hat geendet, und alle Benutzer haben Mail
+    title: Ausfall des Clusterdienstes überstehen
     hints:
-      - Wer startet einen Dienst, der unerwartet endet?
-      - Der Dienststeuerungs-Manager, eine Minute später. Der Knoten bildet den Cluster dann von selbst, wenn er ein Quorum hat.
-      - - Stellen Sie das Tempo auf das nächste Ereignis, und sehen Sie zu.
-        - Zu tun ist nichts.
+      - Welche Windows-Komponente startet einen unerwartet beendeten Dienst neu?
+      - >-
+        Der Dienststeuerungs-Manager startet den Clusterdienst nach einer Minute neu. Wenn die
+        Quorumressource verfügbar ist, bildet der Knoten den Cluster dann automatisch.
+      - - Klicken Sie auf „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - Warten Sie, bis der Dienst automatisch neu gestartet wird.
   again:
-    title: NODE1 war ohne Strom, und alle Benutzer haben wieder Mail
+    title: Betrieb nach einem Stromausfall wiederherstellen
     hints:
-      - Niemand übernimmt, und niemand sonst wird es tun.
-      - Beide Netzteile haben ihre Stecker verloren. Wohin sie gehören, steht im Plan. Jede Minute zählt.
-      - - Stecken Sie PSU1 von NODE1 in PDU-A, OUT1, und PSU2 in UPS-A, OUT3; drücken Sie seinen Netzschalter.
-        - Windows, der Cluster und EVS1 kommen von selbst.
+      - Da kein Failover möglich ist, dauert der Ausfall an, bis Sie NODE1 wieder starten.
+      - >-
+        Beide Netzkabel sind abgezogen. Schließen Sie sie möglichst schnell an die Steckdosen an, die unter
+        „Namen und Adressen“ aufgeführt sind.
+      - - >-
+          Verbinden Sie das Netzteil PSU1 von NODE1 mit OUT1 von PDU-A und PSU2 mit OUT3 von UPS-A. Drücken
+          Sie dann den Netzschalter.
+        - Warten Sie, bis Windows, der Clusterdienst und EVS1 automatisch gestartet wurden.
 lessons:
-  - Ein Cluster aus einem Knoten kennt kein Failover, nur Neustarts. Er taugt zum Ausprobieren, für Gruppen, die eines Tages in etwas Größeres hineinwachsen, und für das, was ein virtueller Server bleiben muss.
-  - Ein lokales Quorum braucht keinen gemeinsamen Datenträger und erlaubt keinen zweiten Knoten. Bevor wieder einer beitreten kann, muss das Quorum zurück auf einen gemeinsamen Datenträger.
-  - Eine neue Quorumressource ist das Quorum erst, wenn es dem Cluster gesagt wird; die alte bleibt eine Ressource, bis sie gelöscht wird.
-  - Mit zwei Knoten hätte der Stromausfall wenige Minuten gekostet und niemandes Eile. So viel ist der zweite Server wert.
+  - >-
+    Ein Einzelknotencluster kann Ressourcen neu starten, bietet aber kein Failover. Er eignet sich für
+    Tests, als Vorstufe eines größeren Clusters und für Anwendungen, die als virtueller Server laufen
+    müssen.
+  - >-
+    Ein lokales Quorum benötigt keinen gemeinsamen Datenträger, unterstützt aber nur einen Knoten. Verlegen
+    Sie das Quorum wieder auf einen gemeinsamen Datenträger, bevor Sie einen zweiten Knoten hinzufügen.
+  - >-
+    Eine neue Quorumressource wird erst verwendet, wenn Sie sie in den Clustereigenschaften auswählen. Die
+    alte Ressource bleibt in ihrer Gruppe, bis Sie sie löschen.
+  - >-
+    Ein Cluster mit zwei Knoten hätte den Betrieb nach diesem Stromausfall in wenigen Minuten automatisch
+    wieder aufgenommen. Bei nur einem Knoten hängt die Ausfallzeit davon ab, wie schnell Sie reagieren.

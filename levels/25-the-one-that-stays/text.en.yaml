@@ -1,59 +1,85 @@
-title: The one that stays
-summary: The second server is taken away, and the quorum disk will not last. Make a cluster of one that knows it is alone, and see what it survives.
+title: Convert to a single-node cluster
+summary: >-
+  The second node must be returned, and the quorum disk is failing. Switch to a single node with a local
+  quorum, and find out which failures it can recover from.
 briefing:
   - >-
-    Friday, eight o'clock. The branch office is getting smaller. Headquarters want NODE2 back, and the mail of 120 people is on it.
-    NODE1 stays, alone. An Exchange virtual server cannot become an ordinary one, so a cluster it remains, with a single node.
+    Situation: It is 8:00 AM on Friday. The branch office is downsizing and must return NODE2 to
+    headquarters. That node currently hosts 120 mailboxes. In addition, the storage array has been reporting
+    errors on the quorum disk (disk 1) for weeks, and there is no budget for a replacement.
   - >-
-    The array has been complaining about disk 1 for weeks, which is the quorum disk, and nobody will pay for another one. Two nodes
-    need a disk to settle who is right. One node has nobody to argue with; its quorum can stay on its own system disk.
+    Task: Evict NODE2 and run NODE1 as a single-node cluster. A single node does not need a shared disk for
+    arbitration, so move the quorum to its system disk.
   - >-
-    There is no failover from now on. What ends has to start again, by itself where it can, and where it cannot, by your hand.
+    Constraints: You must keep the cluster, because an Exchange Virtual Server cannot be converted to a
+    standalone server. Failover will no longer be possible. If a failed component does not restart
+    automatically, you must restart it manually.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30; NODE1 stays, NODE2 goes" }
-  - { label: EVS1, value: "120 people, on NODE2, Disk S" }
-  - { label: Quorum, value: "Disk Q (disk 1), after that Local Quorum; Disk T belongs to MSDTC and is sound" }
-  - { label: Supplies of NODE1, value: "PSU1 into PDU-A, OUT1; PSU2 into UPS-A, OUT3" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30 (keep NODE1, evict NODE2)" }
+  - { label: EVS1, value: "120 users, on NODE2, Disk S" }
+  - label: Quorum
+    value: >-
+      Replace Disk Q (disk 1) with a Local Quorum resource. Disk T is healthy and is used by MSDTC.
+  - { label: NODE1 power supplies, value: "PSU1 to OUT1 on PDU-A, PSU2 to OUT3 on UPS-A" }
 objectives:
   alone:
-    title: NODE2 is no longer in the cluster
+    title: Evict NODE2 from the cluster
     hints:
-      - A node is evicted when its Cluster service no longer runs. What is still on it?
-      - Move EVS1 to NODE1 and wait until it is online there. Then stop the Cluster service of NODE2 or shut the server down.
-      - - In Cluster Administrator right-click EVS1, “Move Group”.
-        - Then right-click NODE2, “Stop Cluster Service”, and when it is down, “Evict Node”.
+      - Before you evict a node, you must stop its Cluster service. Which groups does NODE2 still host?
+      - >-
+        Move EVS1 to NODE1 and wait for it to come online. Then stop the Cluster service on NODE2, or shut
+        down the server.
+      - - In Cluster Administrator, right-click EVS1 and select “Move Group”.
+        - Right-click NODE2 and select “Stop Cluster Service”. When the node is down, select “Evict Node”.
   disk:
-    title: The quorum disk has failed and all users have mail
+    title: Survive the failure of the quorum disk
     hints:
-      - What does the cluster need Disk Q for now that there is one node?
-      - Only a cluster of one node may have a local quorum. It is a resource like others, and the cluster must be told to use it.
-      - - In Cluster Group create a resource of the type Local Quorum and bring it online.
-        - Then open the properties of the cluster, Quorum, and choose it.
-        - If the disk has failed first, start the Cluster service of NODE1 with /fixquorum, do the same, delete Disk Q, and start the service again without the switch.
+      - Does the cluster still need Disk Q now that it has only one node?
+      - >-
+        Only a single-node cluster can use a local quorum. Create it as you would any other resource, and
+        then designate it as the quorum resource.
+      - - In the Cluster Group, create a “Local Quorum” resource and bring it online.
+        - Open the cluster properties, and select the new resource on the “Quorum” tab.
+        - >-
+          If the disk has already failed, start the Cluster service on NODE1 with /fixquorum and complete
+          the preceding steps. Then delete Disk Q and restart the service without the switch.
   calm:
-    title: The Cluster Group is online
+    title: Keep the Cluster Group online
     hints:
-      - The disk is dead. Is anything in the group still waiting for it?
-      - Disk Q is a resource of the Cluster Group until somebody deletes it.
-      - - Take Disk Q offline in Cluster Administrator and delete it, best before it fails.
-        - MSDTC depends on Disk T and does not miss it.
-        - If the group has failed by then, delete the disk and bring the group online.
+      - Does the Cluster Group still contain a resource for the failed disk?
+      - The Disk Q resource remains in the Cluster Group until you delete it.
+      - - >-
+          In Cluster Administrator, take Disk Q offline and delete it, preferably before the disk fails.
+          MSDTC is not affected because it uses Disk T.
+        - If the group has already failed, delete Disk Q and then bring the group online.
   service:
-    title: The Cluster service of NODE1 has ended and all users have mail
+    title: Recover from a Cluster service failure
     hints:
-      - Who starts a service that ends unexpectedly?
-      - The Service Control Manager does, a minute later. The node then forms the cluster by itself, if it has a quorum.
-      - - Set the pace to the next event and look on.
-        - Nothing has to be done.
+      - Which Windows component restarts a service that terminates unexpectedly?
+      - >-
+        The Service Control Manager restarts the Cluster service after one minute. If the quorum resource is
+        available, the node then forms the cluster automatically.
+      - - Click “Next event” to skip ahead to the failure.
+        - Wait for the service to restart automatically.
   again:
-    title: NODE1 has lost its power and all users have mail again
+    title: Recover from a power failure
     hints:
-      - Nobody takes over, and nobody else is going to do it.
-      - Both supplies have lost their plugs. Where they belong is in the plan. Every minute counts.
-      - - Plug PSU1 of NODE1 into PDU-A, OUT1, and PSU2 into UPS-A, OUT3; press its power button.
-        - Windows, the cluster and EVS1 come up by themselves.
+      - No other node can take over, so the outage continues until you restart NODE1.
+      - >-
+        Both power cords are unplugged. Reconnect them as quickly as possible to the outlets listed under
+        “Names and addresses”.
+      - - On NODE1, connect PSU1 to OUT1 on PDU-A and PSU2 to OUT3 on UPS-A. Then press the power button.
+        - Wait for Windows, the Cluster service, and EVS1 to start automatically.
 lessons:
-  - A cluster of one has no failover, only restarts. It is good for trials, for groups that may grow into something larger one day, and for what has to stay a virtual server.
-  - A local quorum needs no shared disk and allows no second node. Before another one can join, the quorum has to go to a shared disk again.
-  - A new quorum resource is not the quorum until the cluster is told; an old one is still a resource until it is deleted.
-  - With two nodes this morning's power failure would have cost a few minutes and nobody's haste. That is the price of the second server.
+  - >-
+    A single-node cluster can restart resources, but it cannot provide failover. It is useful for testing,
+    for preparing a larger cluster, and for applications that must run as virtual servers.
+  - >-
+    A local quorum requires no shared disk, but it supports only one node. Before you add a second node,
+    move the quorum back to a shared disk.
+  - >-
+    The cluster does not use a new quorum resource until you select it in the cluster properties. The old
+    resource remains in its group until you delete it.
+  - >-
+    A two-node cluster would have recovered from this power failure automatically within a few minutes. With
+    one node, the downtime depends on how quickly you respond.

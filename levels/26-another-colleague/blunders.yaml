@@ -1,12 +1,12 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # One mistake is left: the group has one node on which it may run, whatever else is right.
+  # Overlooks the possible owners, so the group can run on only one node.
   - id: overlooks-the-owners
     for: disk-owners
     leaveOut: [owners]
     expect: { outcome: lost, unmet: [redundancy, survive] }
 
-  # The node stays paused: it takes nothing over (N-7).
+  # Leaves the node paused, so no group can fail over to it (N-7).
   - id: overlooks-the-pause
     for: paused
     leaveOut: [resume]
@@ -17,7 +17,7 @@ blunders:
     leaveOut: [exchange]
     expect: { outcome: lost, unmet: [redundancy, survive] }
 
-  # A mailbox store is dismounted in office hours, to look at its files.
+  # Dismounts a mailbox store during business hours to inspect its files.
   - id: dismounts-the-store
     insert:
       - after: start
@@ -26,7 +26,7 @@ blunders:
           - { wait: 1m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 200 } }
 
-  # "Just for a moment": the group is taken offline, and then somebody has a question.
+  # Takes the group offline during business hours and is then distracted.
   - id: takes-it-offline
     insert:
       - after: start

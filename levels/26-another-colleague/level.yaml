@@ -73,7 +73,7 @@ past:
   lasts: 504h
 
 twists:
-  # Each of them is felt only when something fails. Both at once would have stopped a node.
+  # Each of these errors is harmless until a failure occurs. Together, they would already have stopped a node.
   - draw: 1
     from:
       - id: heartbeat-cable # W-42

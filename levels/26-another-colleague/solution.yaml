@@ -1,4 +1,4 @@
-# Whatever was drawn is mended without a second of outage: nothing that serves the users is touched.
+# Fix the errors in this variant without causing any downtime.
 steps:
   - { for: array-feed, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
   - { for: node1-feed, do: { type: connectCable, cableKind: power, from: NODE1/psu1, to: PDU-A/out1 } }

@@ -1,61 +1,89 @@
-title: Noch ein Kollege, noch ein Cluster
-summary: Fünf Fehler aus einem Dutzend, in jedem Durchgang andere. Finden Sie sie, bevor etwas ausfällt; auch was ausfällt, wird gelost.
+title: Undokumentierten Cluster prüfen
+summary: >-
+  Dieser Cluster enthält fünf von zwölf möglichen Konfigurationsfehlern. Finden Sie sie, bevor eine
+  Komponente ausfällt. Die Fehler und die Art des Ausfalls variieren.
 briefing:
   - >-
-    Montag, halb neun. Der nächste Cluster ohne ein Wort Dokumentation: Vierhundert Menschen haben ihre Mail von ihm, und
-    jemand, der nicht mehr da ist, hat ihn in Eile gebaut.
+    Situation: Es ist Montag, 8:30 Uhr, und Sie übernehmen einen weiteren undokumentierten Cluster. Er
+    stellt 400 Postfächer bereit und wurde unter Zeitdruck von einem Administrator aufgebaut, der das
+    Unternehmen inzwischen verlassen hat.
   - >-
-    Fünf Dinge sind falsch, im Rack oder in den Konsolen. Heute merkt man keines davon. Vor dem Mittag wird etwas ausfallen,
-    und dann kostet jedes von ihnen die Benutzer ihre Mail.
+    Aufgabe: Finden und beheben Sie fünf Fehler in Verkabelung und Konfiguration. Noch sind keine Benutzer
+    betroffen, aber jeder dieser Fehler kann bei einem Defekt zu einem Ausfall führen.
   - >-
-    Welche fünf es sind und was ausfällt, ist jedes Mal ein anderer Fall, wenn Sie neu beginnen. Die Adresse der Seite behält
-    Ihren Fall: Schicken Sie sie weiter, und beide haben denselben.
+    Vorgaben: Um die Mittagszeit wird eine Komponente ausfallen. Die Fehler und die Art des Ausfalls
+    variieren. Wenn Sie die URL dieser Seite weitergeben, können andere dieselbe Variante spielen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
-  - { label: Exchange-Programmdateien, value: "C:\\Programme\\Exchsrvr auf jedem Knoten" }
-  - { label: Fehler, value: "fünf" }
+  - { label: Exchange-Programmdateien, value: "C:\\Program Files\\Exchsrvr auf jedem Knoten" }
+  - { label: Anzahl der Fehler, value: "5" }
 objectives:
   redundancy:
-    title: Alle fünf Fehler sind behoben
+    title: Alle fünf Fehler beheben
     hints:
-      - Die obere Leiste nennt, was nach dem nächsten Ausfall fehlen würde. Jedes ihrer Wörter steht für einen Fehler oder für mehrere.
       - >-
-        Gehen Sie einmal herum. Im Rack hat jedes Gerät zwei Kabel zu zwei Stromkreisen und jeder Server zwei Wege zu den
-        Datenträgern. Sehen Sie in der Clusterverwaltung nach den Knoten, nach Zustand und Rolle der Netzwerke und nach den
-        möglichen Besitzern jeder Ressource von EVS1. Hat jeder Knoten, was ein virtueller Server braucht?
-      - ["{twists}"]
+        Die obere Leiste zeigt, wo Redundanz fehlt. Jeder Eintrag kann auf einen oder mehrere Fehler
+        hinweisen.
+      - >-
+        Prüfen Sie im Serverraum, ob die Knoten und das Speichersystem an zwei getrennte Stromkreise
+        angeschlossen sind und ob jeder Knoten zwei Speicherpfade hat. Kontrollieren Sie in der
+        Clusterverwaltung den Knotenstatus, Status und Rolle der Netzwerke sowie die möglichen Besitzer
+        aller EVS1-Ressourcen. Prüfen Sie zuletzt, ob auf jedem Knoten die für EVS1 erforderliche Software
+        installiert ist.
+      - - "{twists}"
   survive:
-    title: Etwas ist ausgefallen, und die Benutzer haben Mail
+    title: Nächsten Ausfall überstehen
     hints:
-      - Sind alle fünf behoben, ist nichts mehr zu tun. Lassen Sie die Zeit laufen.
-      - Die Ereignisanzeige sagt, was ausgefallen ist und was der Cluster daraufhin getan hat.
-      - Kommt EVS1 nicht online, suchen Sie die Ressource mit dem Fehlerzeichen und fragen Sie, was sie auf diesem Knoten braucht.
+      - Wenn alle fünf Fehler behoben sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
+      - >-
+        In der Ereignisanzeige sehen Sie, welche Komponente ausgefallen ist und wie der Cluster reagiert hat.
+      - >-
+        Wenn EVS1 nicht online geschaltet wird, suchen Sie die fehlgeschlagene Ressource, und prüfen Sie, ob
+        der aktuelle Knoten deren Voraussetzungen erfüllt.
 twists:
-  no-exchange: Auf NODE2 war kein Exchange installiert, er konnte also nichts übernehmen.
-  array-feed: Das Speichersystem bezog seinen Strom aus einem einzigen Stromkreis.
-  node1-feed: NODE1 bezog seinen Strom aus einem einzigen Stromkreis.
-  same-feed: Beide Kabel von NODE2 steckten in derselben Steckerleiste.
-  node2-path: NODE2 hatte einen einzigen Weg zu den Datenträgern.
-  node1-path: NODE1 hatte einen einzigen Weg zu den Datenträgern.
-  heartbeat-cable: Das Kabel des privaten Netzwerks war nicht eingesteckt.
-  disk-owners: Datenträger S hatte NODE1 als einzigen möglichen Besitzer.
-  name-owners: Der Netzwerkname von EVS1 hatte NODE1 als einzigen möglichen Besitzer.
-  public-role: Das öffentliche Netzwerk war nur für Clients und trug keine Taktsignale.
-  paused: NODE2 war angehalten.
-  stopped: Der Clusterdienst von NODE2 war beendet.
-  power: Der Knoten mit der Mail verlor seinen Strom.
-  hang: Windows stand auf dem Knoten mit der Mail still.
-  system-disk: Der Knoten mit der Mail verlor den Datenträger mit Windows.
-  power-strip: Die Steckerleiste PDU-A fiel aus.
-  adapter: Der öffentliche Netzwerkadapter von NODE1 fiel aus.
+  no-exchange: NODE2 konnte EVS1 nicht übernehmen, weil Exchange dort nicht installiert war.
+  array-feed: ARRAY1 war nur an einen Stromkreis angeschlossen.
+  node1-feed: NODE1 war nur an einen Stromkreis angeschlossen.
+  same-feed: Beide Netzteile von NODE2 waren an dieselbe Steckdosenleiste angeschlossen.
+  node2-path: NODE2 hatte nur einen Speicherpfad.
+  node1-path: NODE1 hatte nur einen Speicherpfad.
+  heartbeat-cable: >-
+    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+  disk-owners: NODE1 war der einzige mögliche Besitzer von Disk S.
+  name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.
+  public-role: >-
+    Das Netzwerk Public war nur für den Clientzugriff konfiguriert und übertrug daher keine Taktsignale.
+  paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+  stopped: Der Clusterdienst auf NODE2 war beendet.
+  power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  system-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
+  power-strip: Die Steckdosenleiste PDU-A fiel aus.
+  adapter: Auf NODE1 fiel der Adapter für das öffentliche Netzwerk aus.
 tickets:
-  power: { from: "Petra Lang, Buchhaltung", says: "Outlook versucht, eine Verbindung herzustellen. Ich war mitten in einer Anlage." }
-  hang: { from: "Petra Lang, Buchhaltung", says: "Outlook tut nichts mehr. Keine Fehlermeldung, es steht einfach." }
-  system-disk: { from: "Empfang", says: "Drei Leute haben mich gefragt, ob die Mail ausgefallen ist. Ist sie?" }
-  adapter: { from: "Jan Peters, Vertrieb", says: "Ich kann mein Angebot nicht senden. Alles andere im Netz geht." }
+  power:
+    from: Petra Lang, Buchhaltung
+    says: >-
+      Ich wollte gerade einen Anhang verschicken, und jetzt bekommt Outlook keine Verbindung mehr.
+  hang:
+    from: Petra Lang, Buchhaltung
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
+  system-disk:
+    from: Empfang
+    says: >-
+      Mich haben schon drei Leute gefragt, ob der Mailserver ausgefallen ist. Gibt es eine Störung?
+  adapter:
+    from: Jan Peters, Vertrieb
+    says: Ich kann mein Angebot nicht verschicken. Alles andere im Netzwerk funktioniert.
 tempting:
-  tests-before-looking: "NODE1 ausschalten, um zu sehen, ob der Cluster funktioniert. Der Test kommt nach der Durchsicht, sonst finden die Benutzer die Fehler für Sie."
+  tests-before-looking: >-
+    Wenn Sie NODE1 für einen Failovertest ausschalten, können unentdeckte Fehler einen Ausfall verursachen.
+    Prüfen Sie den Cluster, bevor Sie ihn testen.
 lessons:
-  - Wer einen Cluster übernimmt, geht einmal herum, jedes Mal in derselben Reihenfolge. Was niemand angesehen hat, fällt aus.
-  - Zwei Kabel, zwei Wege zu den Datenträgern, zwei Straßen für Taktsignale, zwei Knoten, die alles tragen dürfen und können. Die Liste ist kurz.
+  - >-
+    Prüfen Sie einen übernommenen Cluster anhand einer festen Checkliste. Fehlende Redundanz bleibt sonst
+    oft unbemerkt, bis eine Komponente ausfällt.
+  - >-
+    Ein redundanter Cluster benötigt zwei Stromkreise, zwei Speicherpfade, zwei Netzwerke für Taktsignale
+    und zwei Knoten, die jeweils alle Ressourcen übernehmen können.

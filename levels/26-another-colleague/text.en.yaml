@@ -1,61 +1,82 @@
-title: Another colleague, another cluster
-summary: Five mistakes out of a dozen, and another five in each run. Find them before something fails; what will fail is drawn as well.
+title: Audit an undocumented cluster
+summary: >-
+  This cluster has five of twelve possible configuration errors. Find them before a component fails. The
+  errors and the failure vary from run to run.
 briefing:
   - >-
-    Monday, half past eight. The next cluster without a word of documentation: four hundred people have their mail from it,
-    and somebody who has left built it in a hurry.
+    Situation: It is 8:30 AM on Monday, and you have inherited another undocumented cluster. It hosts 400
+    mailboxes and was built in a hurry by an administrator who has since left the company.
   - >-
-    Five things are wrong, in the rack or in the consoles. None of them is felt today. Before noon something will fail, and
-    then each of them costs the users their mail.
+    Task: Find and fix five errors in the cabling and configuration. None of them affects users yet, but
+    each could turn a component failure into an outage.
   - >-
-    Which five, and what fails, is another case each time you begin anew. The address of the page keeps your case: send it to
-    somebody, and both of you have the same.
+    Constraints: A component will fail around midday. The errors and the failure vary from run to run. To
+    let someone else play the same variant, send them the URL of this page.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
   - { label: Exchange program files, value: "C:\\Program Files\\Exchsrvr on each node" }
-  - { label: Mistakes, value: "five" }
+  - { label: Errors to find, value: "5" }
 objectives:
   redundancy:
-    title: All five mistakes are mended
+    title: Fix all five errors
     hints:
-      - The top bar names what would be missing after the next failure. Each of its words stands for one mistake or for several.
+      - The top bar shows where redundancy is missing. Each entry can indicate one or more errors.
       - >-
-        Go round once. In the rack each device has two cords to two feeds, and each server two ways to the disks. In Cluster
-        Administrator look at nodes, at the state and role of the networks, and at the possible owners of each resource of EVS1.
-        Does each node have what a virtual server needs?
-      - ["{twists}"]
+        In the rack room, check that the nodes and the array each have two separate power feeds and that
+        each node has two storage paths. In Cluster Administrator, check the node states, the network states
+        and roles, and the possible owners of every EVS1 resource. Finally, verify that each node has the
+        software that EVS1 requires.
+      - - "{twists}"
   survive:
-    title: Something has failed, and the users have mail
+    title: Survive the next failure
     hints:
-      - If all five are mended, nothing is left to do. Let time pass.
-      - Event Viewer tells what has failed, and what the cluster did about it.
-      - If EVS1 does not come online, find the resource with the error mark and ask what it needs on this node.
+      - If you have fixed all five errors, no further action is required. Wait for the failure.
+      - Event Viewer shows which component failed and how the cluster responded.
+      - >-
+        If EVS1 does not come online, find the failed resource and check whether the current node meets its
+        requirements.
 twists:
-  no-exchange: Exchange was not installed on NODE2, which could therefore take nothing over.
-  array-feed: The array drew its power from one feed.
-  node1-feed: NODE1 drew its power from one feed.
-  same-feed: Both cords of NODE2 were in the same power strip.
-  node2-path: NODE2 had one way to the disks.
-  node1-path: NODE1 had one way to the disks.
-  heartbeat-cable: The cable of the private network was out.
-  disk-owners: Disk S had NODE1 as its only possible owner.
-  name-owners: The network name of EVS1 had NODE1 as its only possible owner.
-  public-role: The public network was for clients only and carried no heartbeats.
-  paused: NODE2 was paused.
-  stopped: The Cluster service of NODE2 was stopped.
-  power: The node with the mail lost its power.
-  hang: Windows stood still on the node with the mail.
-  system-disk: The node with the mail lost the disk with Windows.
-  power-strip: The power strip PDU-A died.
-  adapter: The public network adapter of NODE1 died.
+  no-exchange: Exchange was not installed on NODE2, so that node could not host EVS1.
+  array-feed: ARRAY1 was connected to only one power feed.
+  node1-feed: NODE1 was connected to only one power feed.
+  same-feed: Both power supplies in NODE2 were connected to the same power strip.
+  node2-path: NODE2 had only one storage path.
+  node1-path: NODE1 had only one storage path.
+  heartbeat-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
+  disk-owners: NODE1 was the only possible owner of Disk S.
+  name-owners: NODE1 was the only possible owner of the EVS1 Network Name resource.
+  public-role: >-
+    The Public network was configured for client access only, so it did not carry heartbeats.
+  paused: NODE2 was paused, so no groups could fail over to it.
+  stopped: The Cluster service was stopped on NODE2.
+  power: The active node lost power because both power cords were unplugged.
+  hang: Windows stopped responding on the active node.
+  system-disk: The system disk in the active node failed.
+  power-strip: Power strip PDU-A failed.
+  adapter: The public network adapter in NODE1 failed.
 tickets:
-  power: { from: "Petra Lang, accounts", says: "Outlook says it is trying to connect. It was in the middle of an attachment." }
-  hang: { from: "Petra Lang, accounts", says: "Outlook does nothing any more. No error, it just stands there." }
-  system-disk: { from: "Reception", says: "Three people have asked me whether the mail is down. Is it?" }
-  adapter: { from: "Jan Peters, sales", says: "I cannot send my offer. Everything else on the network works." }
+  power:
+    from: Petra Lang, Accounting
+    says: >-
+      I was in the middle of sending an attachment, and now Outlook says it’s trying to connect.
+  hang:
+    from: Petra Lang, Accounting
+    says: Outlook is frozen, and I’m not getting an error message.
+  system-disk:
+    from: Reception
+    says: Three people have asked me whether email is down. Is there an outage?
+  adapter:
+    from: Jan Peters, Sales
+    says: I can’t email a quote to my customer. Everything else on the network is working.
 tempting:
-  tests-before-looking: "Switch NODE1 off to see whether the cluster works. A test comes after the inspection: before it, the users find the mistakes for you."
+  tests-before-looking: >-
+    Turning off NODE1 to test failover can cause an outage if the cluster still has errors. Inspect the
+    cluster before you test it.
 lessons:
-  - Somebody who takes over a cluster goes round it once, in the same order each time. What nobody has looked at is what fails.
-  - Two cords, two ways to the disks, two roads for heartbeats, two nodes that may and can run everything. The list is short.
+  - >-
+    When you take over a cluster, inspect it with a standard checklist. Missing redundancy often goes
+    unnoticed until a component fails.
+  - >-
+    A redundant cluster needs two power feeds, two storage paths, two heartbeat networks, and two nodes that
+    can each host every resource.

@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # What does not start is restarted. The group fails again, and for the same reason.
+  # Restarts NODE2. The group fails again for the same reason.
   - id: restarts-the-other-node
     tempting: true
     leaveOut: [read, online]
@@ -15,7 +15,7 @@ blunders:
           - { wait: 30s, do: { type: onlineGroup, group: EVS1 } }
     expect: { outcome: won }
 
-  # The node that went is repaired first and gets the group: what is taken is taken there as well.
+  # Repairs NODE1 first and moves the group back, but the IP address conflict affects both nodes.
   - id: brings-the-old-node-back
     for: address
     leaveOut: [repair]

@@ -68,7 +68,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Something took NODE1 away a quarter of an hour ago, and EVS1 does not come online on NODE2.
+# NODE1 went down 15 minutes ago, and EVS1 cannot come online on NODE2.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:

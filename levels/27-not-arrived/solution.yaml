@@ -1,4 +1,4 @@
-# Four minutes to read the logs, then the mail, then the node that went away.
+# Allow four minutes to read the logs. Restore mailbox access first, and then redundancy.
 steps:
   - { name: read, wait: 4m, patience: 10m, do: { type: offlineGroup, group: EVS1 } }
 

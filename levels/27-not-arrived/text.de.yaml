@@ -1,53 +1,91 @@
-title: Umgezogen, nicht angekommen
-summary: Ein Knoten ging weg, der andere übernahm die Mail und konnte sie nicht starten. Warum nicht, ist in jedem Durchgang ein anderer Fall.
+title: Exchange nach Failover offline
+summary: >-
+  Nach einem Failover lässt sich EVS1 auf dem anderen Knoten nicht online schalten. Die Ursache variiert je
+  nach Durchlauf.
 briefing:
   - >-
-    Dienstag, zwanzig vor acht. Die Telefonzentrale sagt: „Keiner kommt in seine Mail. Das ist so, seit ich da bin, mindestens
-    eine Viertelstunde. Gestern war noch alles in Ordnung.“
+    Situation: Am Dienstag um 7:40 Uhr meldet die Telefonzentrale: „Niemand kommt an seine E-Mails. Das geht
+    schon so, seit ich hier bin, also mindestens eine Viertelstunde. Gestern war noch alles in Ordnung.“ Der
+    Cluster läuft seit Wochen. Vor vier Tagen ließ sich EVS1 bei einem Test problemlos auf NODE2 und wieder
+    zurück verschieben.
   - >-
-    Vierhundert Menschen arbeiten hier. Der Cluster läuft seit Wochen, und vor vier Tagen hat jemand EVS1 zur Probe nach NODE2
-    verschoben und zurück. Das ging gut.
+    Aufgabe: Stellen Sie zuerst den Postfachzugriff für alle 400 Benutzer und danach die Redundanz wieder
+    her.
   - >-
-    Jemand schlägt vor, „den anderen Server“ auch noch neu zu starten. Sehen Sie erst nach.
+    Vorgaben: Untersuchen Sie die Störung, bevor Sie etwas ändern. Ein Kollege drängt bereits: „Warum
+    starten wir den anderen Server nicht einfach auch neu?“
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S, gewöhnlich auf NODE1" }
-  - { label: Für Mail freigehalten, value: "10.1.0.41, Maske 255.255.0.0" }
+  - label: Virtueller Exchange-Server
+    value: EVS1, 10.1.0.31, Datenträger S, normalerweise auf NODE1
+  - { label: Freie IP-Adresse, value: "10.1.0.41, Maske 255.255.0.0" }
   - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
-  - { label: Konto des Clusterdienstes, value: "svc-cluster" }
+  - { label: Clusterdienstkonto, value: "svc-cluster" }
 objectives:
   mail:
-    title: Alle haben wieder Mail
+    title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
-      - Eine fehlgeschlagene Gruppe sagt, an welcher Ressource es lag. Das Systemprotokoll des Knotens, der es versucht hat, sagt, warum.
       - >-
-        Öffnen Sie auf NODE2 die Clusterverwaltung und suchen Sie die erste Ressource von EVS1 mit Fehlerzeichen, von unten gesehen:
-        Adresse, Name, Datenträger, dann Exchange. Lesen Sie, was ClusSvc über sie schreibt. Liegt der Grund auf diesem Knoten, oder
-        hätte ihn der andere auch?
-      - ["{twists}", "Bringen Sie EVS1 danach online. Adressen und Namen lassen sich ändern, solange die Gruppe offline ist."]
+        Die Clusterverwaltung zeigt, welche Ressource fehlgeschlagen ist. Die Ursache finden Sie im
+        Systemprotokoll des betroffenen Knotens.
+      - >-
+        Prüfen Sie in der Clusterverwaltung auf NODE2 die EVS1-Ressourcen in der Reihenfolge ihrer
+        Abhängigkeiten: IP-Adresse, Netzwerkname, Datenträger und Exchange. Lesen Sie die ClusSvc-Ereignisse
+        zur ersten fehlgeschlagenen Ressource. Betrifft das Problem nur diesen Knoten oder beide?
+      - - "{twists}"
+        - >-
+          Beheben Sie die Ursache, und schalten Sie EVS1 online. Wenn Sie eine IP-Adresse oder einen
+          Netzwerknamen ändern müssen, schalten Sie die Gruppe vorher offline.
   redundancy:
-    title: Den nächsten Ausfall würde niemand spüren
+    title: Redundanz wiederherstellen
     hints:
-      - Gestern waren es zwei Knoten.
-      - Was fehlt NODE1, Strom, ein Windows, das antwortet, oder der Clusterdienst? Die ersten beiden zeigt das Rack.
-      - - Steht Windows still, halten Sie den Netzschalter von NODE1 gedrückt und drücken ihn dann noch einmal.
-        - Sind die Netzkabel draußen, stecken Sie PSU1 in PDU-A und PSU2 in UPS-A und drücken dann den Netzschalter.
-        - Ist nur der Clusterdienst beendet, starten Sie ihn in der Clusterverwaltung.
+      - Prüfen Sie, ob beide Knoten in Betrieb sind.
+      - >-
+        Prüfen Sie im Serverraum, ob NODE1 mit Strom versorgt wird und reagiert. Ist das der Fall, prüfen
+        Sie den Clusterdienst.
+      - - >-
+          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
+          ausschaltet. Schalten Sie den Server dann wieder ein.
+        - >-
+          Wenn NODE1 ausgeschaltet ist, stellen Sie sicher, dass PSU1 an PDU-A und PSU2 an UPS-A
+          angeschlossen ist. Drücken Sie dann den Netzschalter.
+        - Wenn nur der Clusterdienst beendet ist, starten Sie ihn in der Clusterverwaltung.
 twists:
-  address: Ein fremder Rechner hatte die Adresse 10.1.0.31. EVS1 IP Address brauchte eine freie.
-  registration: DNS nahm keine Registrierungen an, und EVS1 Network Name bestand auf einer. Ohne dieses Häkchen geht der Name online.
-  clock: Die Uhr von NODE2 ging 25 Minuten nach, und Kerberos wies den Netzwerknamen ab. Die Domäne musste die Uhr stellen.
-  right: Auf NODE2 fehlte svc-cluster das Recht, als Teil des Betriebssystems zu handeln. Es gilt ab dem nächsten Start des Clusterdienstes.
-  resolver: NODE2 fragte 10.1.0.11 nach Namen. Dort ist kein DNS-Server, also fand er keinen Domänencontroller.
-  hidden-disk: Das Speichersystem zeigte Datenträger 2 nur NODE1, also hatte NODE2 keinen Datenträger S.
-  second-name: EVS1 hatte einen zweiten Netzwerknamen, POST, und ein fremder Rechner hatte diesen Namen angenommen. Niemand brauchte ihn; die Ressource EVS1 Old Name kann weg.
-  hang: Auf NODE1 stand Windows still.
-  cords: Beide Netzkabel von NODE1 waren draußen.
+  address: >-
+    Ein anderer Computer verwendete die Adresse 10.1.0.31. Die Ressource EVS1 IP Address benötigte daher
+    eine freie Adresse.
+  registration: >-
+    EVS1 Network Name schlug fehl, weil der DNS-Server Registrierungen ablehnte. Ohne die Option
+    „DNS-Registrierung muss erfolgreich sein“ lässt sich die Ressource online schalten.
+  clock: >-
+    Die Uhr von NODE2 ging 25 Minuten nach, sodass die Kerberos-Authentifizierung für den Netzwerknamen
+    fehlschlug. Die Uhrzeit musste mit der Domäne synchronisiert werden.
+  right: >-
+    Auf NODE2 fehlte svc-cluster das Benutzerrecht „Einsetzen als Teil des Betriebssystems“. Nach der
+    Zuweisung muss der Clusterdienst neu gestartet werden.
+  resolver: >-
+    NODE2 fand keinen Domänencontroller, weil die falsche DNS-Serveradresse 10.1.0.11 eingetragen war.
+  hidden-disk: >-
+    Durch die LUN-Maskierung im Speichersystem war Datenträger 2 nur für NODE1 sichtbar. NODE2 konnte daher
+    nicht auf Disk S zugreifen.
+  second-name: >-
+    Der zweite Netzwerkname von EVS1, POST, wurde bereits von einem anderen Computer verwendet. Da der Name
+    nicht mehr benötigt wird, können Sie die Ressource EVS1 Old Name löschen.
+  hang: Auf NODE1 reagierte Windows nicht mehr.
+  cords: Beide Netzkabel von NODE1 waren abgezogen.
   shut-down: NODE1 war heruntergefahren worden.
-  stopped: Der Clusterdienst von NODE1 war beendet worden.
+  stopped: Der Clusterdienst auf NODE1 war beendet.
 tempting:
-  restarts-the-other-node: "NODE2 neu starten, weil die Gruppe dort nicht startet. Sie scheitert wieder aus demselben Grund, und die Protokolle sind noch immer ungelesen."
+  restarts-the-other-node: >-
+    Ein Neustart von NODE2 behebt die Ursache nicht. Die Gruppe schlägt aus demselben Grund erneut fehl, und
+    Sie müssen die Protokolle trotzdem auswerten.
 lessons:
-  - Ein Umzug, der vor vier Tagen gelang, sagt nichts über heute. Was der passive Knoten braucht, probiert man regelmäßig, oder man erfährt es im schlechtesten Augenblick.
-  - Ein Neustart beantwortet die Frage „Ist es noch so?“. Die Frage „Warum?“ beantwortet er nicht, und er nimmt den einen Knoten weg, der noch spricht.
-  - Lesen Sie eine fehlgeschlagene Gruppe von unten. Die erste Ressource, die fehlschlägt, ist die Ursache, alles darüber ist Folge.
+  - >-
+    Ein erfolgreicher Test vor vier Tagen garantiert nicht, dass das Failover heute funktioniert. Testen Sie
+    regelmäßig, um Probleme auf dem passiven Knoten vor dem Ernstfall zu erkennen.
+  - >-
+    Ein Neustart zeigt nur, ob ein Problem weiterhin besteht, klärt aber nicht die Ursache. Außerdem steht
+    der letzte funktionierende Knoten währenddessen nicht für die Diagnose zur Verfügung.
+  - >-
+    Untersuchen Sie eine fehlgeschlagene Gruppe in der Reihenfolge ihrer Abhängigkeiten. Die erste
+    fehlgeschlagene Ressource blockiert alle Ressourcen, die von ihr abhängen.

@@ -1,52 +1,84 @@
-title: Gone over, not arrived
-summary: One node went away, the other took the mail and could not start it. Why it could not is another case in each run.
+title: Exchange is down after failover
+summary: >-
+  EVS1 failed over to the passive node but did not come online. The cause varies from run to run.
 briefing:
   - >-
-    Tuesday, twenty to eight. The switchboard says: “Nobody gets into the mail. It has been like this since I came, a quarter of
-    an hour at least. Yesterday everything was fine.”
+    Situation: At 7:40 AM on Tuesday, the receptionist calls: “No one can get to their email. It’s been down
+    since I got here, at least 15 minutes ago. Everything was fine yesterday.” The cluster has been running
+    for weeks, and a test move of EVS1 to NODE2 and back succeeded four days ago.
+  - "Task: Restore mailbox access for all 400 users, and then restore redundancy."
   - >-
-    Four hundred people work here. The cluster has run for weeks, and four days ago somebody moved EVS1 to NODE2 and back, as a
-    test. That went well.
-  - >-
-    Somebody has suggested to restart “the other server” as well. Look first.
+    Constraints: Investigate before you make changes. A colleague has already asked, “Why don’t we just
+    restart the other server too?”
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }
-  - { label: Kept free for mail, value: "10.1.0.41, mask 255.255.0.0" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }
+  - { label: Spare IP address, value: "10.1.0.41, mask 255.255.0.0" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
   - { label: Cluster service account, value: "svc-cluster" }
 objectives:
   mail:
-    title: Everybody has mail again
+    title: Restore mailbox access for all users
     hints:
-      - A group that has failed says at which of its resources. The System log of the node that tried says why.
       - >-
-        Open Cluster Administrator on NODE2 and look for the first resource of EVS1 with an error mark, seen from below: address,
-        name, disk, then Exchange. Read what ClusSvc wrote about it. Is the reason on this node, or would the other one have it too?
-      - ["{twists}", "Then bring EVS1 online. Addresses and names can be changed while the group is offline."]
+        Cluster Administrator shows which resource failed. To find out why, check the System log on the node
+        that tried to bring it online.
+      - >-
+        In Cluster Administrator on NODE2, check the EVS1 resources in dependency order: IP address, network
+        name, disk, and Exchange. Read the ClusSvc events for the first failed resource. Is the problem
+        specific to this node, or would it affect both nodes?
+      - - "{twists}"
+        - >-
+          Fix the cause, and then bring EVS1 online. To change an IP address or network name, take the group
+          offline first.
   redundancy:
-    title: The next failure would not be felt
+    title: Restore redundancy
     hints:
-      - There were two nodes yesterday.
-      - What does NODE1 lack, power, a Windows that answers, or the Cluster service? The rack shows the first two.
-      - - If Windows stands still, hold the power button of NODE1, then press it.
-        - If the cords are out, plug PSU1 into PDU-A and PSU2 into UPS-A, then press the button.
+      - Check whether both nodes are up.
+      - >-
+        In the rack room, check whether NODE1 has power and is responding. If so, check its Cluster service.
+      - - >-
+          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          press the button again.
+        - >-
+          If NODE1 is off, make sure that PSU1 is connected to PDU-A and PSU2 to UPS-A, and then press the
+          power button.
         - If only the Cluster service is stopped, start it in Cluster Administrator.
 twists:
-  address: Another machine had the address 10.1.0.31. EVS1 IP Address needed a free one.
-  registration: DNS took no registrations, and EVS1 Network Name was set to insist on one. Without that tick the name comes online.
-  clock: The clock of NODE2 was 25 minutes slow, and Kerberos turned the network name down. The clock had to be set by the domain.
-  right: On NODE2 svc-cluster lacked the right to act as part of the operating system. It counts from the next start of the Cluster service.
-  resolver: NODE2 asked 10.1.0.11 for names, where no DNS server is, and so found no domain controller.
-  hidden-disk: The array showed disk 2 to NODE1 alone, so NODE2 had no disk S.
-  second-name: EVS1 had a second network name, POST, and another machine had taken that name. Nobody needed it; the resource EVS1 Old Name can go.
-  hang: Windows stood still on NODE1.
-  cords: Both power cords of NODE1 were out.
+  address: >-
+    Another computer was using 10.1.0.31, so the EVS1 IP Address resource needed a different address.
+  registration: >-
+    The DNS server was rejecting registrations, so EVS1 Network Name failed. Clearing the “DNS Registration
+    must succeed” check box lets the resource come online.
+  clock: >-
+    The clock on NODE2 was 25 minutes slow, so Kerberos authentication failed for the network name. The
+    clock had to be synchronized with the domain.
+  right: >-
+    On NODE2, svc-cluster did not have the right to act as part of the operating system. After you grant
+    this right, you must restart the Cluster service.
+  resolver: >-
+    NODE2 could not locate a domain controller because it was configured with the wrong DNS server address,
+    10.1.0.11.
+  hidden-disk: >-
+    LUN masking on the storage array restricted disk 2 to NODE1, so NODE2 could not access Disk S.
+  second-name: >-
+    EVS1 had a second network name, POST, that conflicted with another computer. The name is no longer
+    needed, so you can delete the EVS1 Old Name resource.
+  hang: Windows stopped responding on NODE1.
+  cords: Both power cords were unplugged from NODE1.
   shut-down: NODE1 had been shut down.
-  stopped: The Cluster service of NODE1 had been stopped.
+  stopped: The Cluster service was stopped on NODE1.
 tempting:
-  restarts-the-other-node: "Restart NODE2, since the group does not start there. It fails again for the same reason, and the logs are still unread."
+  restarts-the-other-node: >-
+    Restarting NODE2 does not fix the cause. The group fails again for the same reason, and you still have
+    to read the logs.
 lessons:
-  - A move that went well four days ago says nothing about today. What the passive node needs is tried regularly, or it is found out at the worst time.
-  - A restart answers the question “is it still so?”. It does not answer “why?”, and it takes away the one node that still speaks.
-  - Read a failed group from the bottom. The first resource that fails is the cause, all above it are consequences.
+  - >-
+    A successful test four days ago does not guarantee that failover works today. Test regularly so that you
+    find problems on the passive node before a real failure occurs.
+  - >-
+    A restart shows whether a problem persists, but it does not reveal the cause. While the only working
+    node restarts, you cannot use it for troubleshooting.
+  - >-
+    Troubleshoot a failed group from the bottom of the dependency tree. The first resource that fails
+    prevents all its dependent resources from coming online.

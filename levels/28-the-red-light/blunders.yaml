@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The other node has not been restarted yet, so it is restarted too. It was the last that still ran on the old password.
+  # Restarts the healthy node, the last one that was still logged on with the old password.
   - id: brings-them-in-line
     for: password
     insert:
@@ -10,7 +10,8 @@ blunders:
           - { wait: 5m, do: { type: startClusterService, node: NODE1 } }
     expect: { outcome: lost, unmet: [redundancy, survive], loss: { kind: ownAction, userMinutes: 50000 } }
 
-  # The same in any case: it costs a restart, or the wait for the old password.
+  # Restarts the healthy node in any variant. The outage lasts until the node is back or a technician has
+  # restored the password.
   - id: restarts-the-healthy-one
     tempting: true
     leaveOut: [start-service]
@@ -27,7 +28,7 @@ blunders:
           - { wait: 30s, do: { type: onlineGroup, group: EVS1 } }
     expect: { outcome: won }
 
-  # Nothing is wrong with the mail, and somebody looks at its database all the same.
+  # Dismounts a healthy store to inspect its database.
   - id: dismounts-the-store
     insert:
       - after: start

@@ -69,7 +69,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# On Sunday NODE2 got its updates and a restart, and has been out since.
+# NODE2 was updated and restarted on Sunday and has not rejoined the cluster.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   lasts: 504h

@@ -1,4 +1,4 @@
-# Nothing that serves the users is touched.
+# Repair NODE2 without interrupting users.
 steps:
   - { for: password, do: { type: changeServicePassword, password: Heart-9eat, oldPassword: Heart-8eat } }
   - { for: service-right, do: { type: setUserRight, node: NODE2, right: logOnAsService, account: svc-cluster, granted: true } }

@@ -1,53 +1,77 @@
-title: Das rote Licht
-summary: Alle haben Mail, und ein Knoten fehlt seit seinem Neustart. Finden Sie den Grund, bevor der andere ausfällt; jeder Durchgang hat einen anderen.
+title: Knoten fehlt nach Neustart
+summary: >-
+  Exchange läuft, aber ein Knoten ist dem Cluster nach einem Neustart nicht wieder beigetreten. Beheben Sie
+  den Fehler, bevor der andere ausfällt. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Montag, zehn nach neun. Ihr Chef kommt vorbei: „Auf dem Bildschirm am Empfang ist seit Sonntag ein Licht rot. Die Mail geht ja,
-    viel kann es nicht sein. Um zehn kommen die Prüfer, bis dahin will ich es grün haben.“
+    Situation: Es ist Montag, 9:10 Uhr. NODE2 hat am Sonntagabend die monatlichen Updates erhalten und wurde
+    neu gestartet. NODE1 stellt alle 400 Postfächer bereit und sollte heute aktualisiert werden. Ihr Chef
+    kommt vorbei: „Die Statusanzeige am Empfang steht seit Sonntag auf Rot. Die E-Mails kommen an, also kann
+    es nichts Ernstes sein. Vielleicht passen die Server nicht mehr zusammen. Starten Sie den anderen doch
+    auch neu, dann sind beide auf demselben Stand.“
+  - "Aufgabe: Ermitteln Sie die Ursache des Alarms, und stellen Sie die Redundanz wieder her."
   - >-
-    Am Sonntagabend bekam NODE2 seine Updates und wurde neu gestartet, wie jeden Monat. NODE1 sollte heute folgen. Vierhundert
-    Menschen haben jetzt ihre Mail von ihm.
-  - >-
-    „Vielleicht passen die beiden nicht mehr zusammen“, sagt Ihr Chef. „Starten Sie den anderen auch neu, dann sind sie gleich.“
+    Vorgaben: Ihr Chef erwartet, dass die Anzeige wieder grün ist, wenn um 10:00 Uhr die Prüfer kommen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
   - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
-  - { label: Konto des Clusterdienstes, value: "svc-cluster, im Verzeichnis mit dem Kennwort Heart-8eat" }
+  - { label: Clusterdienstkonto, value: "svc-cluster, Active Directory-Kennwort Heart-8eat" }
   - { label: NODE2, value: "Public: 10.1.0.22, Maske 255.255.0.0, Gateway 10.1.0.1, Port 3 von LAN-SW1" }
 objectives:
   redundancy:
-    title: Den nächsten Ausfall würde niemand spüren
+    title: Redundanz wiederherstellen
     hints:
-      - NODE2 ist an, und Windows läuft. Was sagt sein Systemprotokoll seit dem Neustart über den Clusterdienst?
       - >-
-        Bevor der Dienst startet, meldet er sich an der Domäne an. Dazu muss er den Controller finden, die Uhren müssen übereinstimmen,
-        das Kennwort muss stimmen, und das Konto braucht seine Rechte auf diesem Computer. Gehen Sie das in dieser Reihenfolge durch.
-        NODE1 hat sich vor Wochen angemeldet und wurde seither nicht mehr gefragt.
+        Windows läuft auf NODE2. Suchen Sie im Systemprotokoll nach Ereignissen, die seit dem Neustart zum
+        Clusterdienst aufgezeichnet wurden.
+      - >-
+        Der Clusterdienst muss sich beim Start an der Domäne anmelden. Prüfen Sie nacheinander die
+        Erreichbarkeit des Domänencontrollers, die Uhrzeit, das Kennwort und die lokalen Rechte des Kontos.
+        NODE1 ist nicht betroffen, weil der Dienst dort schon seit Wochen angemeldet ist.
       - - "{twists}"
-        - Ein Kennwort, das nur im Verzeichnis stimmt, gibt cluster /changepassword:NEU,ALT in der Eingabeaufforderung von NODE1 allen Knoten.
-        - Starten Sie danach auf NODE2 den Clusterdienst.
+        - >-
+          Wenn das Kennwort nur in Active Directory geändert wurde, führen Sie auf NODE1 den Befehl cluster
+          /changepassword:NEU,ALT aus, um es auf allen Knoten zu aktualisieren.
+        - Starten Sie den Clusterdienst auf NODE2, nachdem Sie die Ursache behoben haben.
   survive:
-    title: Etwas ist ausgefallen, und die Benutzer haben Mail
+    title: Nächsten Ausfall überstehen
     hints:
-      - Sind beide Knoten aktiv, ist nichts mehr zu tun. Lassen Sie die Zeit laufen.
-      - Die Ereignisanzeige des Knotens, der übrig ist, sagt, was der Cluster getan hat.
-      - Bleibt EVS1 offline, sehen Sie in der Clusterverwaltung nach, ob NODE2 aktiv ist, und starten Sie seinen Clusterdienst.
+      - Wenn beide Knoten in Betrieb sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
+      - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
+      - >-
+        Wenn EVS1 offline bleibt, prüfen Sie in der Clusterverwaltung den Status von NODE2, und starten Sie
+        dort bei Bedarf den Clusterdienst.
 twists:
-  password: Jemand hatte das Kennwort von svc-cluster nur im Verzeichnis geändert. Wer neu startete, konnte sich nicht mehr anmelden.
-  service-right: Eine Richtlinie hatte svc-cluster auf NODE2 das Recht genommen, sich als Dienst anzumelden.
-  administrator: svc-cluster war auf NODE2 nicht mehr in der Gruppe Administratoren.
-  clock: Die Uhr von NODE2 ging eine Stunde vor, und die Domäne wies ihn ab.
-  resolver: NODE2 fragte 10.1.0.11 nach Namen. Dort ist kein DNS-Server, also fand er keinen Domänencontroller.
-  plug: In NIC1 von NODE2 steckte kein Kabel, er erreichte weder Benutzer noch Domänencontroller.
-  power: NODE1 verlor seinen Strom.
-  hang: Auf NODE1 stand Windows still.
-  system-disk: NODE1 verlor den Datenträger mit Windows.
-  service-crash: Der Clusterdienst von NODE1 brach ab.
-  adapter: Der öffentliche Netzwerkadapter von NODE1 fiel aus.
+  password: >-
+    Das Kennwort von svc-cluster war nur in Active Directory geändert worden. Nach einem Neustart konnte
+    sich der Clusterdienst daher nicht mehr anmelden.
+  service-right: >-
+    Eine Richtlinie hatte dem Konto svc-cluster auf NODE2 das Recht zum Anmelden als Dienst entzogen.
+  administrator: >-
+    Das Konto svc-cluster war auf NODE2 nicht mehr Mitglied der lokalen Gruppe Administratoren.
+  clock: Die Uhr von NODE2 ging eine Stunde vor, sodass die Domänenanmeldung fehlschlug.
+  resolver: >-
+    NODE2 fand keinen Domänencontroller, weil die falsche DNS-Serveradresse 10.1.0.11 eingetragen war.
+  plug: >-
+    Das Kabel an NIC1 von NODE2 war abgezogen. Der Knoten erreichte daher weder die Clients noch den
+    Domänencontroller.
+  power: Die Stromversorgung von NODE1 fiel aus.
+  hang: Auf NODE1 reagierte Windows nicht mehr.
+  system-disk: Der Systemdatenträger von NODE1 fiel aus.
+  service-crash: Der Clusterdienst auf NODE1 wurde unerwartet beendet.
+  adapter: Auf NODE1 fiel der Adapter für das öffentliche Netzwerk aus.
 tempting:
-  restarts-the-healthy-one: "Auch NODE1 neu starten, damit beide gleich sind. Er war der einzige Knoten, der Mail liefern konnte, und NODE2 hilft es nicht."
+  restarts-the-healthy-one: >-
+    Ein Neustart von NODE1 behebt den Fehler auf NODE2 nicht. Da NODE1 der einzige funktionierende Knoten
+    ist, verlieren alle Benutzer den Postfachzugriff.
 lessons:
-  - Was läuft, hat sich vor langer Zeit angemeldet. Ob es das noch könnte, zeigt erst ein Neustart. Starten Sie also einen Knoten neu, warten Sie, bis er wieder da ist, und denken Sie erst dann an den anderen.
-  - Der gesunde Knoten ist der letzte, der noch hat, was funktioniert. Wer ihn neu startet, „damit beide gleich sind“, hat zwei, die nicht starten.
-  - Das Kennwort des Dienstkontos gehört ins Verzeichnis und auf jeden Knoten. cluster /changepassword setzt es überall zugleich.
+  - >-
+    Ein Dienst meldet sich nur beim Start an. Anmeldeprobleme bleiben daher oft bis zum nächsten Neustart
+    unbemerkt. Starten Sie den zweiten Knoten erst neu, wenn der erste dem Cluster wieder beigetreten ist.
+  - >-
+    Starten Sie während der Fehlersuche nicht den letzten funktionierenden Knoten neu. Wenn er dasselbe
+    Problem hat, startet der Clusterdienst danach auf keinem Knoten mehr.
+  - >-
+    Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Mit
+    cluster /changepassword ändern Sie es überall gleichzeitig.

@@ -1,53 +1,72 @@
-title: The red light
-summary: Everybody has mail, and one node has been out since its restart. Find out why before the other one fails; each run has another reason.
+title: A node is down after a restart
+summary: >-
+  Email is working, but one node has not rejoined the cluster since it was restarted. Fix it before the
+  other node fails. The cause varies from run to run.
 briefing:
   - >-
-    Monday, ten past nine. Your manager passes by: “On the monitor at reception one light is red since Sunday. Mail works, so it
-    cannot be much. The auditors come at ten and I want it green.”
-  - >-
-    On Sunday evening NODE2 got its updates and was restarted, like every month. NODE1 was to follow today. Four hundred people
-    have their mail from it now.
-  - >-
-    “Perhaps the two do not match any more”, says your manager. “Restart the other one too, then they are in line.”
+    Situation: It is 9:10 AM on Monday. NODE2 received its monthly updates and was restarted on Sunday
+    evening. NODE1 hosts all 400 mailboxes and is due for its updates today. Your manager stops by: “The
+    status display at reception has been showing a red light since Sunday. Email works, so it can’t be
+    serious. Maybe the servers are just out of sync. Restart the other one too, and they’ll match again.”
+  - "Task: Find the cause of the alert and restore redundancy."
+  - "Constraints: Your manager wants the alert cleared before the auditors arrive at 10:00 AM."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, on NODE1" }
+  - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
-  - { label: Cluster service account, value: "svc-cluster, in the directory with the password Heart-8eat" }
+  - { label: Cluster service account, value: "svc-cluster, Active Directory password Heart-8eat" }
   - { label: NODE2, value: "Public: 10.1.0.22, mask 255.255.0.0, gateway 10.1.0.1, port 3 of LAN-SW1" }
 objectives:
   redundancy:
-    title: The next failure would not be felt
+    title: Restore redundancy
     hints:
-      - NODE2 is on and Windows runs. What does its System log say about the Cluster service since the restart?
+      - Windows is running on NODE2. Check its System log for Cluster service events since the restart.
       - >-
-        Before the service starts it logs on to the domain: it must find the controller, the clocks must agree, the password must be
-        right, and the account needs its rights on this computer. Go through them in this order. NODE1 logged on weeks ago and has not been
-        asked since.
+        The Cluster service must log on to the domain when it starts. First verify that the domain
+        controller is reachable and that the clocks are synchronized. Then check the account’s password and
+        local rights. NODE1 is unaffected because its service logged on weeks ago.
       - - "{twists}"
-        - A password that is right in the directory only is given to all nodes by cluster /changepassword:NEW,OLD at the Command Prompt of NODE1.
-        - Then start the Cluster service on NODE2.
+        - >-
+          If the password was changed only in Active Directory, run cluster /changepassword:NEW,OLD at a
+          command prompt on NODE1 to update all nodes.
+        - After you fix the cause, start the Cluster service on NODE2.
   survive:
-    title: Something has failed, and the users have mail
+    title: Survive the next failure
     hints:
-      - If both nodes are up, nothing is left to do. Let time pass.
-      - Event Viewer on the node that is left tells what the cluster did.
-      - If EVS1 stays offline, see in Cluster Administrator whether NODE2 is up, and start its Cluster service.
+      - If both nodes are up, no further action is required. Wait for the failure.
+      - Open Event Viewer on the surviving node to see how the cluster responded.
+      - >-
+        If EVS1 stays offline, check the state of NODE2 in Cluster Administrator, and start its Cluster
+        service if necessary.
 twists:
-  password: Somebody had changed the password of svc-cluster in the directory only. Whoever started anew could not log on.
-  service-right: A policy had taken from svc-cluster the right to log on as a service on NODE2.
-  administrator: svc-cluster was no longer in the group Administrators of NODE2.
-  clock: The clock of NODE2 was an hour fast, and the domain turned it down.
-  resolver: NODE2 asked 10.1.0.11 for names, where no DNS server is, and found no domain controller.
-  plug: The cable was out of NIC1 of NODE2, so it reached neither users nor domain controller.
-  power: NODE1 lost its power.
-  hang: Windows stood still on NODE1.
-  system-disk: NODE1 lost the disk with Windows.
-  service-crash: The Cluster service of NODE1 ended.
-  adapter: The public network adapter of NODE1 died.
+  password: >-
+    The svc-cluster password had been changed only in Active Directory, so the Cluster service could not log
+    on after a restart.
+  service-right: On NODE2, a policy had revoked the svc-cluster account’s right to log on as a service.
+  administrator: >-
+    The svc-cluster account was no longer a member of the local Administrators group on NODE2.
+  clock: The clock on NODE2 was one hour fast, so domain authentication failed.
+  resolver: >-
+    NODE2 could not locate a domain controller because it was configured with the wrong DNS server address,
+    10.1.0.11.
+  plug: >-
+    The cable was unplugged from NIC1 on NODE2, so the node could not reach clients or the domain controller.
+  power: NODE1 lost power.
+  hang: Windows stopped responding on NODE1.
+  system-disk: The system disk in NODE1 failed.
+  service-crash: The Cluster service on NODE1 terminated unexpectedly.
+  adapter: The public network adapter in NODE1 failed.
 tempting:
-  restarts-the-healthy-one: "Restart NODE1 too, so that both are in line. It was the only node that could give anybody mail, and NODE2 is no better for it."
+  restarts-the-healthy-one: >-
+    Restarting NODE1 does not fix NODE2. Because NODE1 is the only working node, the restart causes an
+    outage for all users.
 lessons:
-  - What runs has logged on long ago. Only a restart shows whether it still could, so restart one node, wait until it is back, and only then think of the other.
-  - The healthy node is the last copy of what worked. Whoever restarts it “to bring them in line” has two that do not start.
-  - The password of the service account belongs to the directory and to every node. cluster /changepassword sets it everywhere at once.
+  - >-
+    A service logs on only when it starts, so a logon problem can stay hidden until the next restart. After
+    you restart one node, wait for it to rejoin the cluster before you restart the other.
+  - >-
+    Do not restart the last healthy node while you troubleshoot. If it has the same problem, neither node
+    will be able to start the Cluster service.
+  - >-
+    The Cluster service account password is stored in Active Directory and on every node. Use cluster
+    /changepassword to update it everywhere in one step.

@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # "Have you tried turning it off and on again?" Twice. Nothing that is wrong here is mended by a restart.
+  # Power-cycles both nodes twice, which fixes none of the faults in this level.
   - id: restarts-everything
     tempting: true
     insert:
@@ -16,7 +16,7 @@ blunders:
           - { do: { type: pressPowerButton, device: NODE2 } }
     expect: { outcome: won, medal: bronze, loss: { kind: diagnosis, userMinutes: 2500 } }
 
-  # The log is said to be the trouble wherever a cluster does not form. The full disk stays full.
+  # Resets the quorum log, although the real problem is a full disk.
   - id: resets-the-log
     for: disk-full
     leaveOut: [form]
@@ -25,7 +25,7 @@ blunders:
         steps: [{ wait: 4m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }]
     expect: { outcome: lost, unmet: [mail, redundancy] }
 
-  # The service is started once more, and somebody watches it fail.
+  # Starts the service again and waits for it to fail.
   - id: tries-again
     insert:
       - after: start

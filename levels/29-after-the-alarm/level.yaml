@@ -67,7 +67,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# The fire alarm took the power away at six; what is on now came back by itself or by the hand of the night porter.
+# The fire alarm cut the power at 06:00. The running devices restarted automatically or were turned on by the
+# night guard.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:

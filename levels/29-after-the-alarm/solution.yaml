@@ -1,9 +1,9 @@
-# Four minutes to read the logs, then the mail, then what the night has left behind.
+# Allow four minutes to read the logs. Restore mailbox access first, and then redundancy.
 steps:
   - { for: log-corrupt, name: form, wait: 4m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }
   - { for: log-missing, name: form, wait: 4m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }
 
-  # Another disk becomes the quorum; until the next start no other node may come in (Q-41).
+  # Move the quorum to the spare disk. No other node can join until the service is restarted (Q-41).
   - { for: disk-full, name: form, wait: 4m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /fixquorum } }
   - { for: disk-full, name: form, patience: 5m, do: { type: onlineResource, resource: "Disk R:" } }
   - { for: disk-full, name: form, patience: 5m, do: { type: setQuorum, resource: "Disk R:" } }

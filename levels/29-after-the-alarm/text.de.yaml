@@ -1,52 +1,85 @@
-title: Nach dem Alarm
-summary: Der Feueralarm nahm eine Weile den Strom weg. Alles ist wieder an, und kein Knoten bildet den Cluster. Jeder Durchgang hat einen anderen Grund.
+title: Cluster nach Stromausfall offline
+summary: >-
+  Bei einem Feueralarm wurde der Strom im Serverraum abgeschaltet. Beide Knoten laufen wieder, aber keiner
+  kann den Cluster bilden. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Mittwoch, zehn vor sieben. Der Nachtportier ruft an: „Um sechs ging der Feueralarm los, ein Fehlalarm. Der schaltet im
-    Serverraum den Strom ab, wie es sein soll. Ich habe alles wieder eingeschaltet, was einen Knopf hat, glaube ich.“
+    Situation: Am Mittwoch um 6:50 Uhr ruft der Nachtpförtner an: „Um sechs hatten wir einen Fehlalarm der
+    Brandmeldeanlage. Dabei wird im Serverraum automatisch der Strom abgeschaltet. Ich glaube, ich habe
+    alles wieder eingeschaltet. Soll ich die Geräte noch einmal aus- und einschalten?“ Sie können sich an
+    beiden Knoten anmelden, aber der Cluster läuft nicht.
   - >-
-    Die Frühschicht, dreihundert Leute, sitzt vor Outlook und wartet. Beide Server laufen, man kann sich an ihnen anmelden, und
-    einen Cluster gibt es nicht.
-  - >-
-    Der Portier würde gern noch einmal auf die Knöpfe drücken.
+    Aufgabe: Ermitteln Sie, warum der Cluster nicht startet. Stellen Sie zuerst den Postfachzugriff und
+    danach die Redundanz wieder her.
+  - "Vorgaben: Die Zeit drängt, denn die 300 Benutzer der Frühschicht warten bereits auf ihre E-Mails."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Quorumdatenträger, value: "Datenträger 1, Buchstabe Q" }
-  - { label: Ersatz für das Quorum, value: "Datenträger 3, Buchstabe R, Ressource Disk R: in der Gruppe Spare" }
+  - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q" }
+  - label: Ersatzdatenträger für das Quorum
+    value: "Datenträger 3, Laufwerk R (Ressource Disk R: in der Gruppe Spare)"
   - { label: Virtueller Exchange-Server, value: "EVS1, zuletzt auf NODE1" }
   - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
 objectives:
   mail:
-    title: Alle haben wieder Mail
+    title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
-      - Der Clusterdienst versucht es immer wieder, und jedes Mal sagt er im Systemprotokoll, warum er aufgibt. Bei welchem seiner Schritte?
       - >-
-        Er meldet sich an der Domäne an, nimmt den Quorumdatenträger, liest das Quorumprotokoll und bildet den Cluster. Sehen Sie, wie
-        weit NODE1 kommt. Was er für den nächsten Schritt braucht, steht entweder ohne Strom im Rack oder liegt auf dem Datenträger.
+        Bei jedem fehlgeschlagenen Start des Clusterdienstes wird die Ursache im Systemprotokoll
+        aufgezeichnet. An welchem Schritt scheitert der Start?
+      - >-
+        Der Clusterdienst meldet sich an der Domäne an, übernimmt den Quorumdatenträger, liest das
+        Quorumprotokoll und bildet den Cluster. Ermitteln Sie, welcher Schritt auf NODE1 fehlschlägt. Die
+        Ursache ist entweder ein ausgeschaltetes Gerät oder ein Problem auf dem Quorumdatenträger.
       - - "{twists}"
-        - Was keinen Strom hat, wird eingeschaltet. Hat der Clusterdienst aufgegeben, starten Sie ihn auf beiden Knoten.
-        - Ist das Protokoll unbrauchbar, starten Sie den Clusterdienst auf NODE1 allein mit dem Startparameter /resetquorumlog.
-        - Ist der Quorumdatenträger voll, starten Sie ihn mit /fixquorum, bringen Disk R online, wählen sie in den Eigenschaften des Clusters als Quorum, beenden dann den Dienst und starten ihn ohne Parameter.
+        - >-
+          Schalten Sie alle noch ausgeschalteten Geräte ein. Wenn der Clusterdienst nicht automatisch
+          startet, starten Sie ihn auf beiden Knoten.
+        - >-
+          Wenn das Quorumprotokoll beschädigt ist oder fehlt, starten Sie den Clusterdienst nur auf NODE1
+          mit dem Parameter /resetquorumlog.
+        - >-
+          Wenn der Quorumdatenträger voll ist, starten Sie den Dienst mit /fixquorum. Schalten Sie Disk R
+          online, und legen Sie diesen Datenträger in den Clustereigenschaften als Quorumressource fest.
+          Starten Sie den Dienst dann ohne Parameter neu.
   redundancy:
-    title: Den nächsten Ausfall würde niemand spüren
+    title: Redundanz wiederherstellen
     hints:
-      - Die obere Leiste nennt, was fehlen würde.
-      - Sehen Sie im Rack nach den Steckern von NODE1, NODE2 und ARRAY1 und in der Clusterverwaltung nach dem Zustand beider Knoten.
-      - ["{twists}", "Stecken Sie ein, was draußen ist, und setzen Sie einen angehaltenen Knoten fort."]
+      - Die obere Leiste zeigt, wo Redundanz fehlt.
+      - >-
+        Prüfen Sie die Verkabelung von NODE1, NODE2 und ARRAY1. Kontrollieren Sie dann in der
+        Clusterverwaltung den Status beider Knoten.
+      - - "{twists}"
+        - >-
+          Schließen Sie abgezogene Kabel wieder an. Wenn ein Knoten angehalten ist, wählen Sie „Knoten
+          fortsetzen“.
 twists:
-  heartbeat-cable: Das Kabel zwischen NIC2 beider Knoten war draußen.
-  array-feed: ARRAY1 hatte ein einziges Netzkabel, in PDU-A; das für PSU2 gehört in UPS-A.
-  node2-path: HBA2 von NODE2 hatte kein Kabel zu B1 von ARRAY1.
-  node2-feed: NODE2 hatte ein einziges Netzkabel, in UPS-A; das für PSU1 gehört in PDU-A.
-  paused: NODE2 war angehalten.
-  log-corrupt: Das Quorumprotokoll war beschädigt, seit der Strom wegging.
-  log-missing: Das Quorumprotokoll war nach dem Stromausfall verschwunden.
-  disk-full: Der Quorumdatenträger war voll. Der Cluster lief stumm weiter und konnte sich nicht neu bilden.
-  controller: DC1 war noch aus, und ohne Domänencontroller kann sich kein Clusterdienst anmelden.
-  array: ARRAY1 war noch aus, also gab es keinen Quorumdatenträger, den jemand besitzen könnte.
+  heartbeat-cable: >-
+    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+  array-feed: >-
+    ARRAY1 wurde nur über einen Stromkreis versorgt, weil PSU2 nicht an UPS-A angeschlossen war.
+  node2-path: HBA2 von NODE2 war nicht mit Anschluss B1 von ARRAY1 verbunden.
+  node2-feed: >-
+    NODE2 wurde nur über einen Stromkreis versorgt, weil PSU1 nicht an PDU-A angeschlossen war.
+  paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+  log-corrupt: Das Quorumprotokoll wurde beim Stromausfall beschädigt.
+  log-missing: Nach dem Stromausfall fehlte das Quorumprotokoll.
+  disk-full: >-
+    Der Quorumdatenträger war voll. Der Cluster war ohne Fehlermeldung weitergelaufen, konnte nach dem
+    Stromausfall aber nicht neu gebildet werden.
+  controller: >-
+    Der Domänencontroller DC1 war noch ausgeschaltet, sodass sich der Clusterdienst nicht anmelden konnte.
+  array: ARRAY1 war noch ausgeschaltet, sodass der Quorumdatenträger nicht verfügbar war.
 tempting:
-  restarts-everything: "Beide Knoten aus- und einschalten, zweimal. Was ihnen fehlt, liegt nicht an ihnen; jeder Start endet an derselben Stelle."
+  restarts-everything: >-
+    Wenn Sie beide Knoten zweimal aus- und einschalten, verlängern Sie nur den Ausfall. Die Ursache liegt
+    nicht bei den Knoten, daher scheitert jeder Start an derselben Stelle.
 lessons:
-  - Nach einem Stromausfall zählt die Reihenfolge, erst Netzwerk und Domänencontroller, dann die Datenträger, dann ein Knoten, dann der andere.
-  - Ein Cluster, der sich nicht bildet, sagt, wie weit er kam. Angemeldet, Datenträger genommen, Protokoll gelesen, gebildet. Der erste Schritt, der fehlt, ist der, den man repariert.
-  - Jeder Schalter behebt eine einzige Sache. /resetquorumlog legt ein neues Protokoll an, /fixquorum startet ohne den Datenträger, und keiner hilft gegen das Leiden des anderen.
+  - >-
+    Starten Sie nach einem Stromausfall zuerst die Netzwerkgeräte und den Domänencontroller, dann das
+    Speichersystem und zuletzt nacheinander die Knoten.
+  - >-
+    Um einen Cluster zu bilden, muss sich der Clusterdienst anmelden, den Quorumdatenträger übernehmen und
+    das Quorumprotokoll lesen. Ermitteln Sie anhand der Protokolle den ersten Schritt, der fehlschlägt.
+  - >-
+    Mit /resetquorumlog wird ein neues Quorumprotokoll erstellt, mit /fixquorum startet der Dienst ohne
+    Quorumdatenträger. Die beiden Parameter sind nicht austauschbar.

@@ -1,52 +1,77 @@
-title: After the alarm
-summary: The fire alarm took the power away for a while. Everything is on again, and no node forms the cluster. Each run has another reason.
+title: Cluster down after a power outage
+summary: >-
+  A fire alarm cut power to the server room. Both nodes are running again, but neither can form the cluster.
+  The cause varies from run to run.
 briefing:
   - >-
-    Wednesday, ten to seven. The night porter rings: “The fire alarm went off at six, a false one. It switches off the power in the
-    server room, as it should. I have put everything back on that has a button, I think.”
+    Situation: At 6:50 AM on Wednesday, the night guard calls: “We had a false fire alarm at six, and it
+    automatically cut the power to the server room. I think I’ve turned everything back on. Do you want me
+    to turn it all off and on again?” You can log on to both nodes, but the cluster is not running.
   - >-
-    The early shift, three hundred people, sits in front of Outlook and waits. Both servers are running, you can log on at them, and
-    there is no cluster.
+    Task: Find out why the cluster does not start. Restore mailbox access first, and then restore redundancy.
   - >-
-    The porter would gladly press the buttons once more.
+    Constraints: Work quickly, because 300 users on the early shift are already waiting for their email.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Quorum disk, value: "disk 1, letter Q" }
-  - { label: Spare quorum disk, value: "disk 3, letter R, resource Disk R: in the group Spare" }
-  - { label: Exchange virtual server, value: "EVS1, last on NODE1" }
+  - { label: Quorum disk, value: "Disk 1, drive Q" }
+  - { label: Spare quorum disk, value: "Disk 3, drive R (resource Disk R: in the Spare group)" }
+  - { label: Exchange Virtual Server, value: "EVS1, last hosted on NODE1" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
 objectives:
   mail:
-    title: Everybody has mail again
+    title: Restore mailbox access for all users
     hints:
-      - The Cluster service tries again and again, and each time it says in the System log why it gives up. On which of its steps?
       - >-
-        It logs on to the domain, takes the quorum disk, reads the quorum log, and forms the cluster. See how far NODE1 gets. What it
-        needs for the next step is either in the rack, without power, or on the disk.
+        Each time the Cluster service fails to start, the reason is recorded in the System log. Which
+        startup step is failing?
+      - >-
+        The Cluster service logs on to the domain, takes ownership of the quorum disk, reads the quorum log,
+        and forms the cluster. Determine which step fails on NODE1. The cause is either a device that is
+        still turned off or a problem on the quorum disk.
       - - "{twists}"
-        - What has no power gets its button pressed. Where the Cluster service has given up, start it on both nodes.
-        - For a log that cannot be used start the Cluster service on NODE1 alone with the start parameter /resetquorumlog.
-        - For a full quorum disk start it with /fixquorum, bring Disk R online, choose it as quorum in the properties of the cluster, then stop the service and start it without a parameter.
+        - >-
+          Turn on any device that is still off. If the Cluster service does not restart automatically, start
+          it on both nodes.
+        - >-
+          If the quorum log is corrupted or missing, start the Cluster service with the /resetquorumlog
+          parameter on NODE1 only.
+        - >-
+          If the quorum disk is full, start the service with /fixquorum. Bring Disk R online and select it
+          as the quorum resource in the cluster properties. Then restart the service without parameters.
   redundancy:
-    title: The next failure would not be felt
+    title: Restore redundancy
     hints:
-      - The top bar names what would be missing.
-      - Look at the plugs of NODE1, NODE2 and ARRAY1 in the rack, and at the state of both nodes in Cluster Administrator.
-      - ["{twists}", "Plug in what is out, and resume a node that is paused."]
+      - The top bar shows where redundancy is missing.
+      - >-
+        Check the cables on NODE1, NODE2, and ARRAY1. Then check the state of both nodes in Cluster
+        Administrator.
+      - - "{twists}"
+        - Reconnect any unplugged cables. If a node is paused, resume it.
 twists:
-  heartbeat-cable: The cable between NIC2 of both nodes was out.
-  array-feed: ARRAY1 had one power cord, in PDU-A; the one for PSU2 belongs into UPS-A.
-  node2-path: HBA2 of NODE2 had no cable to B1 of ARRAY1.
-  node2-feed: NODE2 had one power cord, in UPS-A; the one for PSU1 belongs into PDU-A.
-  paused: NODE2 was paused.
-  log-corrupt: The quorum log was damaged when the power went.
-  log-missing: The quorum log was gone after the power had been.
-  disk-full: The quorum disk was full. The cluster had gone on without a word, and could not form again.
-  controller: DC1 was still off, and without a domain controller no Cluster service can log on.
-  array: ARRAY1 was still off, so there was no quorum disk to own.
+  heartbeat-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
+  array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
+  node2-path: HBA2 on NODE2 was not connected to port B1 on ARRAY1.
+  node2-feed: NODE2 had only one power feed because PSU1 was not connected to PDU-A.
+  paused: NODE2 was paused, so no groups could fail over to it.
+  log-corrupt: The power outage corrupted the quorum log.
+  log-missing: The quorum log was missing after the power outage.
+  disk-full: >-
+    The quorum disk was full. The cluster had kept running without reporting an error, but it could not form
+    again after the outage.
+  controller: >-
+    The domain controller, DC1, was still turned off, so the Cluster service could not log on.
+  array: ARRAY1 was still turned off, so the quorum disk was unavailable.
 tempting:
-  restarts-everything: "Switch both nodes off and on, twice. What they lack is outside of them, so each start ends where the one before did."
+  restarts-everything: >-
+    Power-cycling both nodes twice only prolongs the outage. The problem is not on the nodes, so startup
+    fails at the same step every time.
 lessons:
-  - After a power cut the order counts, first network and domain controller, then the disks, then one node, then the other.
-  - A cluster that does not form tells how far it got. Logged on, disk taken, log read, formed. The first step that is missing is the one to mend.
-  - The switches mend one thing each. /resetquorumlog makes a new log, /fixquorum starts without the disk, and neither is a cure for the other's trouble.
+  - >-
+    After a power outage, start the network devices and the domain controller first, then the storage, and
+    finally the nodes, one at a time.
+  - >-
+    To form a cluster, the Cluster service must log on, take ownership of the quorum disk, and read the
+    quorum log. Use the logs to find the first step that fails.
+  - >-
+    The /resetquorumlog parameter creates a new quorum log, whereas /fixquorum starts the service without
+    the quorum disk. The two parameters are not interchangeable.

@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The store reads its logs and says nothing. Whoever restarts the server has it begin from the first log again.
+  # Restarts the server during log replay, so replay starts over from the first log.
   - id: restarts-the-server
     for: store-replays
     insert:
@@ -8,12 +8,12 @@ blunders:
         steps: [{ wait: 9m, do: { type: restartComputer, node: NODE1 } }]
     expect: { outcome: won, medal: bronze }
 
-  # The mail is back, and nobody asks why it could not go to the other node.
+  # Does not investigate why EVS1 could not fail over.
   - id: goes-home
     leaveOut: [repair]
     expect: { outcome: lost, unmet: [redundancy, again] }
 
-  # Somebody wants to see whether the database has suffered.
+  # Dismounts a healthy store to inspect its database.
   - id: dismounts-the-store
     for: attendant-sick
     insert:

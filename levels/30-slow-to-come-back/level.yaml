@@ -66,13 +66,13 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Somebody has left NODE2 so that it takes nothing over.
+# In every variant, NODE2 is unable to take over EVS1.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   lasts: 504h
 
 twists:
-  # What takes the mail away now. All of it comes back by itself, in one minute or in thirteen.
+  # The cause of the first outage. The cluster recovers automatically in 1 to 13 minutes.
   - draw: 1
     from:
       - id: store-hangs # F-10

@@ -1,4 +1,4 @@
-# The cluster is left alone with the mail; what is mended is the node that stands by.
+# Let the cluster recover automatically, and then make the passive node available for failover.
 steps:
   - { for: paused, name: repair, untilObjective: mail, do: { type: resumeNode, node: NODE2 } }
   - { for: stopped, name: repair, untilObjective: mail, do: { type: startClusterService, node: NODE2 } }

@@ -1,53 +1,87 @@
-title: Es dauert
-summary: Mitten am Tag ist die Mail weg, und nicht Sie müssen sie zurückholen. Oder doch? Sechs Ursachen, die gleich aussehen, und was sie ans Licht bringen.
+title: Wiederherstellung verzögert sich
+summary: >-
+  Mitten am Arbeitstag fällt Exchange aus. Sechs mögliche Ursachen führen zu ähnlichen Symptomen.
+  Entscheiden Sie, ob Sie eingreifen oder die automatische Wiederherstellung abwarten.
 briefing:
   - >-
-    Donnerstag, fünf vor zwei. Die Geschäftsführerin ist am Telefon, bevor die Mittagspause vorbei ist: „Gleich schicke ich das
-    Angebot, das größte des Jahres. Jetzt darf mit der Mail nichts sein. Und wenn doch, starten Sie diese Kiste sofort neu, ist das klar?“
+    Situation: Es ist Donnerstag, 13:55 Uhr. EVS1 stellt 400 Postfächer bereit und läuft seit drei Wochen
+    ohne Unterbrechung. Die Geschäftsführerin ruft an: „Ich verschicke gleich das größte Angebot des Jahres.
+    Da darf nichts ausfallen. Falls doch, starten Sie den Server sofort neu. Ist das klar?“
   - >-
-    Vierhundert Menschen haben ihre Mail von EVS1. Er läuft seit drei Wochen ohne Pause.
+    Aufgabe: Halten Sie einen Ausfall so kurz wie möglich, und stellen Sie sicher, dass der Cluster auch
+    eine weitere Störung übersteht.
   - >-
-    Sollte sie weg sein, finden Sie zuerst heraus, ob schon etwas daran arbeitet. Wie lange lassen Sie es arbeiten?
+    Vorgaben: Prüfen Sie vor jedem Eingriff, ob bereits eine automatische Wiederherstellung läuft, und
+    entscheiden Sie, wie lange Sie darauf warten.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1, Datenträger S" }
 objectives:
   mail:
-    title: Die Mail war weg, und alle haben sie wieder
+    title: Ersten Ausfall überstehen
     hints:
-      - Lassen Sie die Zeit laufen, bis der Pager läutet. Sehen Sie sich dann in der Clusterverwaltung die Gruppe EVS1 an und drücken Sie noch nichts.
       - >-
-        „Online ausstehend“ ist kein Fehler. Ein Informationsspeicher, der nach einem unsauberen Ende online geht, liest zuerst
-        seine Protokolle, und das Anwendungsprotokoll sagt es auch. Eine fehlgeschlagene Ressource startet der Cluster selbst neu, bis
-        zu dreimal in einer Viertelstunde.
-      - - Lassen Sie ihn in Ruhe. Alles, was hier fehlschlägt, kommt von selbst zurück.
-        - Die längste der Ursachen braucht 13 Minuten, und jeder Neustart ließe sie von vorn beginnen.
+        Warten Sie, bis der Pager einen Alarm meldet. Prüfen Sie dann die Gruppe EVS1 in der
+        Clusterverwaltung, ohne etwas zu ändern.
+      - >-
+        Der Status „Online ausstehend“ ist kein Fehler. Nach einem Absturz spielt der Informationsspeicher
+        zuerst seine Transaktionsprotokolle ein und meldet dies im Anwendungsprotokoll. Eine fehlgeschlagene
+        Ressource startet der Cluster innerhalb von 15 Minuten bis zu dreimal automatisch neu.
+      - - Greifen Sie nicht ein. Der Cluster behebt diese Störung automatisch.
+        - >-
+          Rechnen Sie mit bis zu 13 Minuten. Nach einem Neustart des Servers beginnt die Wiederherstellung
+          von vorn.
   redundancy:
-    title: Den nächsten Ausfall würde niemand spüren
+    title: Redundanz wiederherstellen
     hints:
-      - Warum ging nichts nach NODE2, oder warum hätte es nicht gehen können?
-      - Sehen Sie in der Clusterverwaltung nach dem Zustand von NODE2 und dann nach den möglichen Besitzern jeder Ressource von EVS1.
-      - ["{twists}", "Machen Sie das rückgängig; die Benutzer spüren davon nichts."]
+      - Wäre während des Ausfalls ein Failover von EVS1 auf NODE2 möglich gewesen?
+      - >-
+        Prüfen Sie in der Clusterverwaltung den Status von NODE2 und die möglichen Besitzer aller
+        EVS1-Ressourcen.
+      - - "{twists}"
+        - >-
+          Beheben Sie dieses Problem in der Clusterverwaltung. Die Benutzer werden dadurch nicht
+          beeinträchtigt.
   again:
-    title: Es ist wieder geschehen, und der andere Knoten hatte die Mail nach Minuten
+    title: Zweiten Ausfall überstehen
     hints:
-      - Zu tun ist nichts mehr. Lassen Sie die Zeit laufen.
-      - Systemprotokoll von NODE2, zuerst 1135, dann die Gruppen.
-      - Bleibt EVS1 diesmal weg, sehen Sie nach, welche seiner Ressourcen ein Fehlerzeichen hat und auf welchem Knoten.
+      - Sie müssen nichts weiter tun. Warten Sie den nächsten Ausfall ab.
+      - >-
+        Suchen Sie im Systemprotokoll von NODE2 nach dem Ereignis 1135 und den anschließenden Ereignissen
+        zum Failover der Gruppen.
+      - Wenn EVS1 offline bleibt, prüfen Sie, welche Ressource auf welchem Knoten fehlgeschlagen ist.
 twists:
-  store-hangs: Der Informationsspeicher antwortete niemandem. Nach drei Minuten gab ihn der Cluster auf und startete ihn neu.
-  store-ends: Der Informationsspeicher brach ab und wurde sofort neu gestartet.
-  store-replays: Der Informationsspeicher brach ab und hatte zwölf Minuten Protokolle zu lesen, bevor er starten konnte.
-  attendant-sick: Die Systemaufsicht bestand ihre Prüfung nicht, und mit ihr wurde das ganze Exchange neu gestartet.
-  monitor-ends: Der Ressourcenmonitor des Knotens brach ab und mit ihm alles, was er überwachte.
-  service-hangs: Der Clusterdienst des Knotens antwortete niemandem, bis er beendet und neu gestartet wurde.
-  paused: NODE2 war angehalten und übernahm nichts.
-  stopped: Der Clusterdienst von NODE2 war beendet.
-  disk-owners: Datenträger S hatte NODE1 als einzigen möglichen Besitzer.
-  name-owners: Der Netzwerkname von EVS1 hatte NODE1 als einzigen möglichen Besitzer.
+  store-hangs: >-
+    Der Informationsspeicher reagierte nicht mehr. Nach drei Minuten stufte der Cluster ihn als
+    fehlgeschlagen ein und startete ihn neu.
+  store-ends: Der Informationsspeicher stürzte ab und wurde sofort neu gestartet.
+  store-replays: >-
+    Der Informationsspeicher stürzte ab und musste beim Neustart zwölf Minuten lang Transaktionsprotokolle
+    einspielen.
+  attendant-sick: >-
+    Die Zustandsprüfung der Systemaufsicht schlug fehl. Der Cluster startete daraufhin alle
+    Exchange-Ressourcen neu.
+  monitor-ends: >-
+    Der Ressourcenmonitor des aktiven Knotens stürzte ab. Dadurch fielen alle von ihm überwachten Ressourcen
+    aus.
+  service-hangs: >-
+    Der Clusterdienst auf dem aktiven Knoten reagierte nicht mehr und wurde schließlich beendet und neu
+    gestartet.
+  paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+  stopped: Der Clusterdienst auf NODE2 war beendet.
+  disk-owners: NODE1 war der einzige mögliche Besitzer von Disk S.
+  name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.
 tempting:
-  does-not-wait: "NODE1 neu starten, während der Cluster noch arbeitet. Der andere Knoten kann nicht übernehmen, und der Informationsspeicher fängt von vorn an."
+  does-not-wait: >-
+    Ein Neustart von NODE1 während der Wiederherstellung verlängert den Ausfall. NODE2 kann EVS1 nicht
+    übernehmen, und die Wiederherstellung des Informationsspeichers beginnt von vorn.
 lessons:
-  - Bevor Sie helfen, sehen Sie nach, ob der Cluster noch arbeitet. Ausstehend ist ein Zustand, der endet; was Sie unterbrechen, beginnt von vorn.
-  - Nicht jeder Ausfall ist Ihrer. Ihrer ist die Frage dahinter, warum der andere Knoten nicht geholfen hat.
-  - Nennen Sie eine Zeit, statt einen Knopf zu drücken. „Dreizehn Minuten, er liest seine Protokolle“ ist eine Antwort.
+  - >-
+    Prüfen Sie vor einem Eingriff, ob die Wiederherstellung bereits läuft. Ein ausstehender Status ist
+    vorübergehend, und eine unterbrochene Wiederherstellung beginnt von vorn.
+  - >-
+    Prüfen Sie auch nach einer automatischen Wiederherstellung, ob der passive Knoten die Gruppe hätte
+    übernehmen können.
+  - >-
+    Wenn Benutzer auf einen Neustart drängen, nennen Sie ihnen stattdessen die voraussichtliche Dauer.
+    Erklären Sie zum Beispiel, dass der Server Protokolle einspielt und in 13 Minuten wieder verfügbar ist.

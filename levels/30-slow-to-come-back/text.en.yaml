@@ -1,52 +1,76 @@
-title: Slow to come back
-summary: The mail goes away in the middle of the day, and you are not the one who has to bring it back. Or are you? Six causes that look alike, and what they uncover.
+title: Exchange is slow to recover
+summary: >-
+  Email goes down in the middle of the workday. Six possible causes produce similar symptoms. Decide whether
+  to intervene or let the cluster recover.
 briefing:
   - >-
-    Thursday, five to two. The managing director is on the phone before lunch is over: “In a moment I send the offer, the biggest of
-    the year. Nothing may happen to the mail now. If something does, you restart that machine at once, is that clear?”
+    Situation: It is 1:55 PM on Thursday. EVS1 hosts 400 mailboxes and has run without interruption for
+    three weeks. The CEO calls: “I’m about to send our biggest proposal of the year, so I need email to
+    work. If anything goes wrong, restart that server immediately. Is that clear?”
   - >-
-    Four hundred people have their mail from EVS1. It has run without a pause for three weeks.
+    Task: Keep any outage as short as possible, and make sure that the cluster can survive another failure.
   - >-
-    Should it go away, find out first whether something is already at work on it. How long do you let it work?
+    Constraints: Before you intervene, check whether automatic recovery is already in progress, and decide
+    how long to wait for it.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, on NODE1, disk S" }
+  - { label: Exchange Virtual Server, value: "EVS1, on NODE1, disk S" }
 objectives:
   mail:
-    title: The mail went away, and everybody has it again
+    title: Recover from the first outage
     hints:
-      - Let time pass until the pager rings. Then look at the group EVS1 in Cluster Administrator, and do not press anything yet.
       - >-
-        “Online Pending” is not a fault. A store that comes online after an unclean end reads its logs first, and the Application log
-        says so. A resource that has failed is started again by the cluster, up to three times in a quarter of an hour.
-      - - Leave it alone. All that fails here comes back by itself.
-        - The longest of the causes takes 13 minutes; each restart would begin them anew.
+        Wait for a pager alert. Then check the EVS1 group in Cluster Administrator, but do not change
+        anything yet.
+      - >-
+        The “Online Pending” state is not an error. After a dirty shutdown, the Information Store replays
+        its transaction logs and reports this in the Application log. The cluster automatically restarts a
+        failed resource up to three times in 15 minutes.
+      - - Do not intervene. The cluster recovers from this failure automatically.
+        - Allow up to 13 minutes for recovery. If you restart the server, recovery starts over.
   redundancy:
-    title: The next failure would not be felt
+    title: Restore redundancy
     hints:
-      - Why did nothing go to NODE2, or why could it not have?
-      - In Cluster Administrator look at the state of NODE2, then at the possible owners of each resource of EVS1.
-      - ["{twists}", "Undo that, and nothing of it touches the users."]
+      - Could EVS1 have failed over to NODE2 during the outage?
+      - >-
+        In Cluster Administrator, check the state of NODE2 and the possible owners of every EVS1 resource.
+      - - "{twists}"
+        - Fix this problem in Cluster Administrator. The change does not affect users.
   again:
-    title: It happened again, and the other node had the mail within minutes
+    title: Survive a second failure
     hints:
-      - There is nothing left to do. Let time pass.
-      - System log of NODE2, 1135 first, then the groups.
-      - If EVS1 stays away this time, see which of its resources has an error mark, and on which node.
+      - No further action is required. Wait for the next failure.
+      - In the System log on NODE2, look for event 1135, followed by the group failover events.
+      - If EVS1 does not come back online, check which resource has failed and which node owns it.
 twists:
-  store-hangs: The Information Store answered nobody. After three minutes the cluster gave it up and started it again.
-  store-ends: The Information Store ended and was started again at once.
-  store-replays: The Information Store ended, and had twelve minutes of logs to read before it could start.
-  attendant-sick: The System Attendant failed its check, and all of Exchange was started again with it.
-  monitor-ends: The Resource Monitor of the node ended, and with it everything that it watched.
-  service-hangs: The Cluster service of the node answered nobody, until it was ended and started again.
-  paused: NODE2 was paused and took nothing over.
-  stopped: The Cluster service of NODE2 was stopped.
-  disk-owners: Disk S had NODE1 as its only possible owner.
-  name-owners: The network name of EVS1 had NODE1 as its only possible owner.
+  store-hangs: >-
+    The Information Store stopped responding. After three minutes, the cluster marked it as failed and
+    restarted it.
+  store-ends: The Information Store crashed and was restarted immediately.
+  store-replays: >-
+    The Information Store crashed and then spent 12 minutes replaying transaction logs before it came online.
+  attendant-sick: >-
+    The System Attendant failed a health check, so the cluster restarted all Exchange resources.
+  monitor-ends: >-
+    The Resource Monitor on the active node crashed, which caused all the resources that it monitored to
+    fail.
+  service-hangs: >-
+    The Cluster service on the active node was unresponsive until it was terminated and restarted.
+  paused: NODE2 was paused, so no groups could fail over to it.
+  stopped: The Cluster service was stopped on NODE2.
+  disk-owners: NODE1 was the only possible owner of Disk S.
+  name-owners: NODE1 was the only possible owner of the EVS1 Network Name resource.
 tempting:
-  does-not-wait: "Restart NODE1 while the cluster is still at work. The other node cannot take over, and the store has to begin again."
+  does-not-wait: >-
+    Restarting NODE1 during recovery prolongs the outage. NODE2 cannot take over, and Information Store
+    recovery has to start over.
 lessons:
-  - Before you help, look whether the cluster is still at work. Pending is a state that ends; what you interrupt begins again.
-  - Not every outage is yours to end. Yours is the question behind it, why the other node did not help.
-  - Tell people a time instead of pressing a button. “Thirteen minutes, it is reading its logs” is an answer.
+  - >-
+    Before you intervene, check whether the cluster is already recovering. Pending states are temporary, and
+    an interrupted recovery has to start over.
+  - >-
+    Even if the cluster recovers automatically, check afterward whether the passive node could have taken
+    over.
+  - >-
+    If users ask for a restart during recovery, give them a time estimate instead. For example, explain that
+    the server is replaying its logs and will be available in 13 minutes.

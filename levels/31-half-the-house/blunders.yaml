@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The group goes to the other node, and what is wrong goes with it.
+  # Moves the group to the other node, where it has the same problem.
   - id: moves-the-group
     tempting: true
     insert:
@@ -10,7 +10,7 @@ blunders:
           - { wait: 5m, patience: 5m, do: { type: moveGroup, group: EVS2, to: NODE2 } }
     expect: { outcome: won }
 
-  # Whoever has mail loses it, so that those without get it back.
+  # Restarts both nodes, which extends the outage to unaffected users.
   - id: restarts-both-servers
     for: offline
     insert:

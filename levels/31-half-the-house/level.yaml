@@ -70,7 +70,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Both nodes work, each with a virtual server. Those of EVS2 have had no mail since a quarter of an hour.
+# Each node hosts one virtual server. The mailboxes on EVS2 have been unavailable for 15 minutes.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, second-evs-two-disks]
   lasts: 504h

@@ -1,6 +1,6 @@
-# Four minutes to read the logs, then the mail, then what the next failure would find.
+# Allow four minutes to read the logs. Restore mailbox access first, and then redundancy.
 steps:
-  # The other disk of the server has room; the stores are mounted again with the logs there (F-19).
+  # Move the logs to the other EVS2 disk, which has free space. The stores are then remounted (F-19).
   - for: log-drive
     wait: 4m
     name: mail

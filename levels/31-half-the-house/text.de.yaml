@@ -1,50 +1,87 @@
-title: Das halbe Haus
-summary: Im zweiten Stock hat niemand Mail, im ersten alle. Die Server sind alle da. Jeder Durchgang hat einen anderen Grund.
+title: E-Mail-Ausfall in einer Etage
+summary: >-
+  Im zweiten Stock lässt sich kein Postfach öffnen. Der erste Stock ist nicht betroffen, und alle Server
+  laufen. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Freitag, zwanzig nach acht. Die Buchhaltung, zweiter Stock: „Outlook sagt, es kann das Postfach nicht öffnen, bei uns allen, seit
-    ungefähr acht. Die da unten lachen schon, die haben ihre Mail.“
+    Situation: Am Freitag um 8:20 Uhr ruft die Buchhaltung aus dem zweiten Stock an: „Seit ungefähr acht
+    kann hier niemand mehr sein Postfach öffnen, aber unten funktioniert alles. Können Sie nicht einfach
+    alles aus- und wieder einschalten? Zu Hause hilft das immer.“ EVS1 enthält die 260 Postfächer des ersten
+    Stocks, EVS2 die 240 Postfächer des zweiten. Normalerweise läuft auf jedem Knoten einer der beiden
+    virtuellen Server.
   - >-
-    Der erste Stock, 260 Leute, ist auf EVS1, der zweite, 240, auf EVS2. Jeder Knoten trägt einen von beiden.
-  - >-
-    Die Buchhaltung kennt ein Mittel von zu Hause: alles einmal aus und wieder an.
+    Aufgabe: Stellen Sie den Postfachzugriff im zweiten Stock wieder her, und sorgen Sie danach für
+    vollständige Redundanz.
+  - "Vorgaben: Auch jede Unterbrechung im ersten Stock zählt als Ausfallzeit."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: EVS1, value: "erster Stock, 10.1.0.31, Datenträger S, auf NODE1" }
-  - { label: EVS2, value: "zweiter Stock, 10.1.0.32, Datenträger T und U, auf NODE2; U ist fast leer" }
-  - { label: Für Mail freigehalten, value: "10.1.0.42, Maske 255.255.0.0" }
+  - { label: EVS1, value: "Erster Stock, 10.1.0.31, Datenträger S, auf NODE1" }
+  - { label: EVS2, value: "Zweiter Stock, 10.1.0.32, Datenträger T und U (U ist fast leer), auf NODE2" }
+  - { label: Freie IP-Adresse, value: "10.1.0.42, Maske 255.255.0.0" }
 objectives:
   mail:
-    title: Alle haben wieder Mail
+    title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
-      - Ist EVS2 weg, oder ist er da und seine Postfächer nicht? Das Erste beantwortet die Clusterverwaltung, das Zweite der Exchange-System-Manager.
       - >-
-        Ist eine Ressource von EVS2 fehlgeschlagen, steht der Grund im Systemprotokoll. Hat jemand sie offline geschaltet, steht dort
-        kein Fehler; cluster.log auf NODE2 nennt die Minute, ohne einen Ausfall davor. Sind alle online, sehen Sie nach den
-        Informationsspeichern von EVS2 und ins Anwendungsprotokoll. Dass die Bereitstellung fehlt, hat einen Grund.
+        Prüfen Sie in der Clusterverwaltung, ob EVS2 online ist. Ist das der Fall, prüfen Sie im
+        Exchange-System-Manager, ob die Postfachspeicher bereitgestellt sind.
+      - >-
+        Wenn eine EVS2-Ressource fehlgeschlagen ist, finden Sie die Ursache im Systemprotokoll. Wurde sie
+        manuell offline geschaltet, wird kein Fehler protokolliert, aber cluster.log auf NODE2 enthält den
+        Zeitpunkt. Wenn alle Ressourcen online sind, suchen Sie nach einem nicht bereitgestellten Speicher,
+        und ermitteln Sie die Ursache im Anwendungsprotokoll.
       - - "{twists}"
-        - Ein voller Protokolldatenträger zieht mit um. Geben Sie der Speichergruppe Pfade auf U, in ihren Eigenschaften im Exchange-System-Manager.
-        - Eine Adresse lässt sich ändern, solange die Gruppe offline ist. Was sonst offline ist, bringen Sie online oder stellen es bereit.
+        - >-
+          Wenn das Protokolllaufwerk voll ist, hilft es nicht, die Gruppe zu verschieben. Öffnen Sie im
+          Exchange-System-Manager die Eigenschaften der Speichergruppe, und geben Sie Pfade auf Laufwerk U
+          an.
+        - Schalten Sie bei einem IP-Adresskonflikt die Gruppe offline, und ändern Sie die Adresse.
+        - Schalten Sie alle Ressourcen online, und stellen Sie alle Speicher bereit.
   redundancy:
-    title: Den nächsten Ausfall würde niemand spüren
+    title: Redundanz wiederherstellen
     hints:
-      - Die obere Leiste nennt, was fehlen würde. Könnte jeder Knoten beide Stockwerke tragen?
-      - Stecker im Rack, Zustand der Netzwerke, mögliche Besitzer jeder Ressource von EVS1 und EVS2.
-      - ["{twists}", "Bringen Sie das in Ordnung, während alle weiterarbeiten."]
+      - >-
+        Die obere Leiste zeigt, wo Redundanz fehlt. Könnte jeder Knoten beide virtuellen Server ausführen?
+      - >-
+        Prüfen Sie die Verkabelung, den Status der Netzwerke und die möglichen Besitzer aller Ressourcen von
+        EVS1 und EVS2.
+      - - "{twists}"
+        - Beheben Sie das verbleibende Problem im laufenden Betrieb.
 twists:
-  disk-owners: Datenträger T hatte NODE2 als einzigen möglichen Besitzer, EVS2 konnte also nirgendwohin.
-  name-owners: Der Netzwerkname von EVS1 hatte NODE1 als einzigen möglichen Besitzer.
-  heartbeat-cable: Das Kabel zwischen NIC2 beider Knoten war draußen.
-  node1-path: HBA2 von NODE1 hatte kein Kabel zu B0 von ARRAY1.
-  array-feed: ARRAY1 hatte ein einziges Netzkabel; das für PSU2 gehört in UPS-A.
-  log-drive: Der Datenträger mit den Protokollen von EVS2 war voll. Die Bereitstellung seiner Informationsspeicher wurde aufgehoben, und keine Ressource zeigte es.
-  dismounted: Jemand hatte die Bereitstellung des Postfachspeichers von EVS2 aufgehoben und es vergessen.
-  offline: Jemand hatte den Informationsspeicher von EVS2 offline genommen und es vergessen.
-  not-restarted: Der Informationsspeicher von EVS2 war abgebrochen, und ein Kollege hatte eingestellt, dass er nicht neu gestartet wird.
-  address: Ein fremder Rechner hatte die Adresse 10.1.0.32, also schlug EVS2 IP Address auf beiden Knoten fehl.
+  disk-owners: >-
+    NODE2 war der einzige mögliche Besitzer von Disk T. Für EVS2 war daher kein Failover möglich.
+  name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.
+  heartbeat-cable: >-
+    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+  node1-path: HBA2 von NODE1 war nicht mit Anschluss B0 von ARRAY1 verbunden.
+  array-feed: >-
+    ARRAY1 wurde nur über einen Stromkreis versorgt, weil PSU2 nicht an UPS-A angeschlossen war.
+  log-drive: >-
+    Das Transaktionsprotokolllaufwerk von EVS2 war voll. Exchange hob die Bereitstellung der Speicher auf,
+    aber alle Clusterressourcen blieben online.
+  dismounted: >-
+    Ein Administrator hatte die Bereitstellung des Postfachspeichers von EVS2 aufgehoben und vergessen, ihn
+    wieder bereitzustellen.
+  offline: >-
+    Ein Administrator hatte den Informationsspeicher von EVS2 offline geschaltet und vergessen, ihn wieder
+    online zu schalten.
+  not-restarted: >-
+    Der Informationsspeicher von EVS2 stürzte ab, nachdem ein Kollege den automatischen Neustart der
+    Ressource deaktiviert hatte.
+  address: >-
+    Ein anderer Computer verwendete die Adresse 10.1.0.32. Die Ressource EVS2 IP Address schlug daher auf
+    beiden Knoten fehl.
 tempting:
-  moves-the-group: "EVS2 auf den anderen Knoten und zurück verschieben, als läge es am Knoten. Datenträger, Adressen und Einstellungen wandern mit der Gruppe."
+  moves-the-group: >-
+    Wenn Sie EVS2 auf den anderen Knoten und zurück verschieben, bleibt die Ursache bestehen. Datenträger,
+    IP-Adressen und Einstellungen werden mit der Gruppe verschoben.
 lessons:
-  - Der Cluster überwacht Ressourcen, keine Postfächer. Alles kann online sein, und niemand kommt hinein.
-  - Eine Gruppe nimmt ihre Datenträger mit, auch die vollen. Gegen das, was darauf liegt, hilft kein Umzug.
-  - Fragen Sie, wer noch Mail hat. Der Unterschied zwischen zwei Stockwerken ist kürzer als jedes Protokoll.
+  - >-
+    Der Cluster überwacht Ressourcen, aber keine Postfächer. Der Postfachzugriff kann daher auch dann
+    gestört sein, wenn alle Ressourcen online sind.
+  - >-
+    Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Platzmangel und Datenfehler lassen sich
+    daher nicht durch Verschieben beheben.
+  - >-
+    Ermitteln Sie zuerst den Umfang eines Ausfalls. Durch den Vergleich betroffener und nicht betroffener
+    Benutzer lässt sich die Ursache oft schneller eingrenzen als mit Protokollen.

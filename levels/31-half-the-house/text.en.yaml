@@ -1,50 +1,75 @@
-title: Half the house
-summary: Those on the second floor have no mail, those on the first have. The servers are all there. Each run has another reason.
+title: Email is down on one floor
+summary: >-
+  Users on the second floor cannot open their mailboxes, but the first floor is unaffected and all servers
+  are running. The cause varies from run to run.
 briefing:
   - >-
-    Friday, twenty past eight. Bookkeeping, second floor: “Outlook says it cannot open the mailbox, for all of us, since about eight.
-    The people downstairs laugh at us, they have theirs.”
+    Situation: At 8:20 AM on Friday, Accounting calls from the second floor: “None of us have been able to
+    open our mailboxes since about eight, but everyone downstairs is fine. Can’t you just turn everything
+    off and on again? That always works at home.” EVS1 serves the 260 users on the first floor, and EVS2
+    serves the 240 users on the second floor. Each node normally hosts one of these virtual servers.
   - >-
-    The first floor, 260 people, is on EVS1; the second, 240, on EVS2. Each node carries one of the two.
-  - >-
-    Bookkeeping knows a remedy from home: everything off and on again.
+    Task: Restore mailbox access for the second floor, and then make sure that the cluster is fully
+    redundant.
+  - "Constraints: Any interruption on the first floor also counts as downtime."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: EVS1, value: "first floor, 10.1.0.31, disk S, on NODE1" }
-  - { label: EVS2, value: "second floor, 10.1.0.32, disks T and U, on NODE2; U is nearly empty" }
-  - { label: Kept free for mail, value: "10.1.0.42, mask 255.255.0.0" }
+  - { label: EVS1, value: "First floor, 10.1.0.31, disk S, on NODE1" }
+  - { label: EVS2, value: "Second floor, 10.1.0.32, disks T and U (U is nearly empty), on NODE2" }
+  - { label: Spare IP address, value: "10.1.0.42, mask 255.255.0.0" }
 objectives:
   mail:
-    title: Everybody has mail again
+    title: Restore mailbox access for all users
     hints:
-      - Is EVS2 away, or is it there and its mailboxes are not? Cluster Administrator answers the first, Exchange System Manager the second.
       - >-
-        If a resource of EVS2 has failed, the System log says why. One that a person took offline leaves no error there; cluster.log
-        on NODE2 has the minute, without a failure before it. If all of them are online, look at the stores of EVS2 and into the
-        Application log: a store that is not mounted has a reason.
+        In Cluster Administrator, check whether EVS2 is online. If it is, use Exchange System Manager to
+        check whether its stores are mounted.
+      - >-
+        If an EVS2 resource has failed, the System log shows why. If an administrator took it offline, no
+        error is logged, but cluster.log on NODE2 shows when it happened. If all resources are online, look
+        for a dismounted store and check the Application log for the cause.
       - - "{twists}"
-        - A full log drive goes along when the group moves. Give the storage group paths on U, in its properties in Exchange System Manager.
-        - An address can be changed while the group is offline. Whatever else is offline is brought online, or mounted.
+        - >-
+          If the log drive is full, moving the group does not help. In Exchange System Manager, open the
+          storage group properties and change the paths to drive U.
+        - If there is an IP address conflict, take the group offline and change the address.
+        - Bring all resources online, and mount any dismounted stores.
   redundancy:
-    title: The next failure would not be felt
+    title: Restore redundancy
     hints:
-      - The top bar names what would be missing. Could each node carry both floors?
-      - Plugs in the rack, state of the networks, possible owners of each resource of EVS1 and EVS2.
-      - ["{twists}", "Put that right, while everybody goes on working."]
+      - The top bar shows where redundancy is missing. Could either node host both virtual servers?
+      - >-
+        Check the cabling, the network states, and the possible owners of every resource in EVS1 and EVS2.
+      - - "{twists}"
+        - Fix the remaining problem. You do not need to take any resources offline.
 twists:
-  disk-owners: Disk T had NODE2 as its only possible owner, so EVS2 could go nowhere.
-  name-owners: The network name of EVS1 had NODE1 as its only possible owner.
-  heartbeat-cable: The cable between NIC2 of both nodes was out.
-  node1-path: HBA2 of NODE1 had no cable to B0 of ARRAY1.
-  array-feed: ARRAY1 had one power cord; the one for PSU2 belongs into UPS-A.
-  log-drive: The disk with the logs of EVS2 was full. Its stores were dismounted, and no resource showed it.
-  dismounted: Somebody had dismounted the mailbox store of EVS2 and forgotten it.
-  offline: Somebody had taken the Information Store of EVS2 offline and forgotten it.
-  not-restarted: The Information Store of EVS2 had ended, and a colleague had set it not to be restarted.
-  address: Another machine had the address 10.1.0.32, so EVS2 IP Address failed on both nodes.
+  disk-owners: NODE2 was the only possible owner of Disk T, so EVS2 could not fail over.
+  name-owners: NODE1 was the only possible owner of the EVS1 Network Name resource.
+  heartbeat-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
+  node1-path: HBA2 on NODE1 was not connected to port B0 on ARRAY1.
+  array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
+  log-drive: >-
+    The transaction log drive for EVS2 was full. Exchange dismounted the stores, but all cluster resources
+    stayed online.
+  dismounted: >-
+    An administrator had dismounted the EVS2 mailbox store and forgotten to mount it again.
+  offline: >-
+    An administrator had taken the EVS2 Information Store offline and forgotten to bring it back online.
+  not-restarted: >-
+    The EVS2 Information Store crashed after a colleague had disabled automatic restart for the resource.
+  address: >-
+    Another computer was using 10.1.0.32, so the EVS2 IP Address resource failed on both nodes.
 tempting:
-  moves-the-group: "Move EVS2 to the other node and back, as if the node were to blame. Disks, addresses and settings travel with the group."
+  moves-the-group: >-
+    Moving EVS2 to the other node and back does not address the cause. The disks, IP addresses, and settings
+    move with the group.
 lessons:
-  - The cluster watches resources, not mailboxes. Everything can be online while nobody gets in.
-  - A group takes its disks along, full ones as well. To move it is no remedy for what lies on them.
-  - Ask who still has mail. The difference between the two floors is shorter than any log.
+  - >-
+    The cluster monitors resources, not mailboxes. Mailboxes can be unavailable even when every resource is
+    online.
+  - >-
+    A group uses the same disks on every node, so moving it does not fix a full disk or a problem with the
+    data.
+  - >-
+    Start by determining the scope of an outage. Comparing affected and unaffected users often narrows down
+    the cause faster than reading logs.

@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Where the mail is must be where the trouble is. Now those with Outlook have none either, and the browsers fail as before.
+  # Restarts the mailbox server, which interrupts Outlook users and does not fix Outlook Web Access.
   - id: restarts-the-mail-server
     tempting: true
     insert:
@@ -10,7 +10,7 @@ blunders:
           - { wait: 4m, do: { type: startClusterService, node: NODE1 } }
     expect: { outcome: won }
 
-  # The healthy door is shut while the other one jams: now no browser gets in.
+  # Restarts the healthy front-end server, which leaves no working host.
   - id: restarts-the-wrong-door
     for: web2-hangs
     insert:

@@ -1,6 +1,6 @@
-# Four minutes to read the logs, then the doors, then what the next failure would find.
+# Allow four minutes to read the logs. Restore Outlook Web Access first, and then redundancy.
 steps:
-  # The hosts agree without the one that hangs; then it may restart (B-21).
+  # Stop the unresponsive host so that NLB converges without it, and then restart it (B-21).
   - { for: web1-hangs, name: mail, wait: 4m, do: { type: controlNlbHost, node: WEB1, action: stop } }
   - { for: web1-hangs, do: { type: restartComputer, node: WEB1 } }
   - { for: web2-hangs, name: mail, wait: 4m, do: { type: controlNlbHost, node: WEB2, action: stop } }

@@ -1,49 +1,81 @@
-title: Jeder zweite Klick
-summary: Wer Outlook hat, arbeitet, wer einen Browser hat, beschwert sich. Finden Sie die Stelle dazwischen, bevor Sie etwas neu starten. Jeder Durchgang hat einen anderen Grund.
+title: Outlook Web Access ist gestört
+summary: >-
+  Outlook funktioniert, aber die Benutzer von Outlook Web Access melden Fehler. Grenzen Sie die Störung ein,
+  bevor Sie etwas neu starten. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Montag, halb elf. Aus der Zweigstelle: „Die Mail im Browser ist kaputt. Bei meiner Kollegin geht es, dann wieder nicht, und bei mir
-    ist es umgekehrt. Oder es geht bei keinem, ich weiß es nicht mehr.“
+    Situation: Am Montag um 10:30 Uhr ruft die Zweigstelle an: „Webmail funktioniert nicht richtig. Mal
+    klappt es bei meiner Kollegin und bei mir nicht, mal ist es umgekehrt. Vielleicht geht es inzwischen
+    auch bei niemandem mehr. Das kann nur am Mailserver liegen. Können Sie ihn bitte neu starten?“
   - >-
-    Zweihundert Leute lesen ihre Mail mit Outlook und haben nichts auszusetzen. Zweihundert kommen mit dem Browser, über WEB1 und WEB2
-    und die Adresse mail.corp.example.
+    Aufgabe: Stellen Sie Outlook Web Access für die 200 Benutzer wieder her, die über WEB1 und WEB2 auf
+    mail.corp.example zugreifen. Sorgen Sie danach für vollständige Redundanz.
   - >-
-    „Es kann nur der Mailserver sein“, sagt die Zweigstelle. „Starten Sie ihn bitte neu.“
+    Vorgaben: Die 200 Outlook-Benutzer sind nicht betroffen. Wenn Sie deren Zugriff unterbrechen, zählt auch
+    das als Ausfallzeit.
 plan:
-  - { label: Lastenausgleichscluster, value: "mail.corp.example, 10.1.0.50, Hosts WEB1 und WEB2" }
+  - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Hosts WEB1 und WEB2" }
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2, EVS1 auf NODE1" }
-  - { label: Zwischen Front-End und Mailserver, value: "HTTP auf Port 80; ein Zertifikat für EVS1 hat niemand gekauft" }
+  - { label: Back-End-Verbindung, value: "HTTP über Port 80 (EVS1 hat kein Zertifikat)" }
 objectives:
   mail:
-    title: Alle haben wieder Mail, womit sie sie auch öffnen
+    title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
-      - Wie viele haben keine Mail, die Hälfte der Browser oder alle? Die Hälfte weist auf eine der zwei Türen, alle auf das, was hinter oder vor beiden liegt.
       - >-
-        Der Lastenausgleich hört, dass ein Host lebt, und nie, ob sein Webdienst antwortet: Sehen Sie in die Systemprotokolle von WEB1 und
-        WEB2. Hinter ihnen braucht jeder Browser die HTTP-Instanz von EVS1. Vor ihnen müssen beide Hosts zusammengeführt sein.
+        Wenn die Hälfte der Benutzer von Outlook Web Access betroffen ist, liegt es vermutlich an einem
+        Front-End-Server. Sind alle betroffen, prüfen Sie die Komponenten, auf die beide Server angewiesen
+        sind.
+      - >-
+        Der Netzwerklastenausgleich (NLB) erkennt nicht, ob ein Webdienst reagiert. Prüfen Sie daher die
+        Systemprotokolle von WEB1 und WEB2. Kontrollieren Sie außerdem, ob beide Hosts den Status
+        „Zusammengeführt“ haben und die HTTP-Ressource von EVS1 online ist.
       - - "{twists}"
-        - Beenden Sie den hängenden Host im Netzwerklastenausgleich-Manager, damit der andere seine Browser bekommt, und starten Sie dann den Server neu.
-        - Starten Sie beendete Hosts. Bringen Sie die HTTP-Instanz online. Ihr virtueller Server darf ohne Zertifikat kein SSL verlangen.
+        - >-
+          Wenn ein Webdienst nicht reagiert, beenden Sie seinen Host im Netzwerklastenausgleich-Manager,
+          damit der andere Host die Clients übernimmt. Starten Sie dann den betroffenen Server neu.
+        - >-
+          Starten Sie andernfalls alle beendeten Hosts, und schalten Sie die HTTP-Ressource online. Da EVS1
+          kein Zertifikat hat, darf der virtuelle HTTP-Server kein SSL erfordern.
   redundancy:
-    title: Den nächsten Ausfall würde niemand spüren
+    title: Redundanz wiederherstellen
     hints:
-      - Zwei Türen, zwei Knoten und zwei von allem, was einen Stecker hat.
-      - Die obere Leiste nennt, was fehlen würde; der Netzwerklastenausgleich-Manager zeigt, ob beide Hosts wieder zusammengeführt sind.
-      - ["{twists}", "Bringen Sie das in Ordnung und warten Sie, bis beide Front-End-Server zurück sind."]
+      - Prüfen Sie beide Front-End-Server, beide Knoten und alle redundanten Kabelverbindungen.
+      - >-
+        Die obere Leiste zeigt, wo Redundanz fehlt. Im Netzwerklastenausgleich-Manager sehen Sie, ob beide
+        Hosts wieder den Status „Zusammengeführt“ haben.
+      - - "{twists}"
+        - >-
+          Beheben Sie das verbleibende Problem, und warten Sie, bis beide Front-End-Server wieder in Betrieb
+          sind.
 twists:
-  paused: NODE2 war angehalten.
-  heartbeat-cable: Das Kabel zwischen NIC2 beider Knoten war draußen.
-  array-feed: ARRAY1 hatte ein einziges Netzkabel; das für PSU2 gehört in UPS-A.
-  node2-path: HBA2 von NODE2 hatte kein Kabel zu B1 von ARRAY1.
-  web1-hangs: Der Webdienst von WEB1 hing, und der Lastenausgleich schickte ihm weiter jeden zweiten Browser.
-  web2-hangs: Der Webdienst von WEB2 hing, und der Lastenausgleich schickte ihm weiter jeden zweiten Browser.
-  both-stopped: Jemand hatte den Lastenausgleich auf beiden Hosts beendet und nicht wieder gestartet.
-  instance-offline: Jemand hatte die HTTP-Instanz von EVS1 offline genommen.
-  not-restarted: Die HTTP-Instanz von EVS1 war abgebrochen, und ein Kollege hatte eingestellt, dass sie nicht neu gestartet wird.
-  certificate: Jemand ließ den virtuellen HTTP-Server von EVS1 SSL verlangen, und ein Zertifikat hat er nicht.
+  paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+  heartbeat-cable: >-
+    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+  array-feed: >-
+    ARRAY1 wurde nur über einen Stromkreis versorgt, weil PSU2 nicht an UPS-A angeschlossen war.
+  node2-path: HBA2 von NODE2 war nicht mit Anschluss B1 von ARRAY1 verbunden.
+  web1-hangs: >-
+    Der Webdienst auf WEB1 reagierte nicht mehr, aber NLB wies diesem Host weiterhin die Hälfte der Clients
+    zu.
+  web2-hangs: >-
+    Der Webdienst auf WEB2 reagierte nicht mehr, aber NLB wies diesem Host weiterhin die Hälfte der Clients
+    zu.
+  both-stopped: Ein Administrator hatte NLB auf beiden Hosts beendet und nicht wieder gestartet.
+  instance-offline: Ein Administrator hatte die HTTP-Ressource von EVS1 offline geschaltet.
+  not-restarted: >-
+    Die HTTP-Ressource von EVS1 fiel aus, nachdem ein Kollege ihren automatischen Neustart deaktiviert hatte.
+  certificate: >-
+    Der virtuelle HTTP-Server von EVS1 erforderte SSL, obwohl kein Zertifikat installiert war.
 tempting:
-  restarts-the-mail-server: "Den Knoten mit der Mail neu starten. Jetzt trifft es auch alle mit Outlook, obwohl nur der Weg der Browser versperrt war."
+  restarts-the-mail-server: >-
+    Ein Neustart des aktiven Knotens weitet den Ausfall auf die Outlook-Benutzer aus, obwohl nur Outlook Web
+    Access gestört ist.
 lessons:
-  - Gehen Sie den Weg einer Anfrage, vom Browser bis zum Datenträger, und fragen Sie an jeder Station, wer noch durchkommt.
-  - Der Lastenausgleich bemerkt einen toten Computer. Einen toten Webdienst auf einem lebenden bemerken die Benutzer.
-  - Ein Mittel, das denen die Mail nimmt, die noch welche haben, braucht einen sehr guten Grund.
+  - >-
+    Um eine Störung einzugrenzen, verfolgen Sie eine Anforderung vom Browser bis zum Datenträger. Prüfen Sie
+    bei jeder Komponente, welche Clients sie noch erreichen.
+  - >-
+    NLB erkennt den Ausfall eines Hosts, aber nicht den Ausfall einer Anwendung. Ein Host erhält auch dann
+    weiter Anforderungen, wenn sein Webdienst nicht mehr reagiert.
+  - >-
+    Vermeiden Sie möglichst Maßnahmen, die den Zugriff bisher nicht betroffener Benutzer unterbrechen.

@@ -1,49 +1,71 @@
-title: Every second click
-summary: Whoever has Outlook works, whoever has a browser complains. Find the place between the two, before you restart anything. Each run has another reason.
+title: Outlook Web Access is failing
+summary: >-
+  Outlook works, but Outlook Web Access users report errors. Locate the fault before you restart anything.
+  The cause varies from run to run.
 briefing:
   - >-
-    Monday, half past ten. From the branch office: “The mail in the browser is broken. My colleague says hers works, then again it does
-    not, and with me it is the other way round. Or it works for nobody, I cannot tell any more.”
+    Situation: At 10:30 AM on Monday, the branch office calls: “Webmail is broken. Sometimes it works for my
+    colleague but not for me, and sometimes it’s the other way around. It might be down for everyone by now.
+    It has to be the mail server. Can you please restart it?”
   - >-
-    Two hundred people read their mail with Outlook and have nothing to complain about. Two hundred come with a browser, by WEB1 and
-    WEB2 and the address mail.corp.example.
+    Task: Restore Outlook Web Access for the 200 users who connect to mail.corp.example through WEB1 and
+    WEB2. Then make sure that the cluster is fully redundant.
   - >-
-    “It can only be the mail server”, says the branch office. “Restart it, please.”
+    Constraints: The 200 Outlook users are not affected. Any interruption to their service also counts as
+    downtime.
 plan:
-  - { label: Load-balanced cluster, value: "mail.corp.example, 10.1.0.50, hosts WEB1 and WEB2" }
+  - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, hosts WEB1 and WEB2" }
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2, EVS1 on NODE1" }
-  - { label: Between front end and mail server, value: "HTTP on port 80; nobody has bought a certificate for EVS1" }
+  - { label: Back-end connection, value: "HTTP on port 80 (EVS1 has no certificate)" }
 objectives:
   mail:
-    title: Everybody has mail again, with whatever they open it
+    title: Restore mailbox access for all users
     hints:
-      - How many are without mail, half of the browsers or all of them? Half points to one of two doors, all to what is behind or before both.
       - >-
-        Load balancing hears that a host is alive, and never whether its web service answers: look at the System log of WEB1 and of WEB2.
-        Behind them each browser needs the HTTP instance of EVS1. Before them both hosts have to be converged.
+        If half the Outlook Web Access users are affected, suspect one front-end server. If all of them are
+        affected, suspect a component that both servers rely on.
+      - >-
+        Network Load Balancing (NLB) does not detect an unresponsive web service, so check the System log on
+        WEB1 and WEB2. Also verify that both hosts have converged and that the EVS1 HTTP resource is online.
       - - "{twists}"
-        - Stop the host that hangs in Network Load Balancing Manager, so that the other one gets its browsers, then restart the server.
-        - Start hosts that are stopped. Bring the HTTP instance online. Its virtual server must not ask for SSL without a certificate.
+        - >-
+          If a web service is not responding, stop its host in Network Load Balancing Manager so that the
+          other host takes over. Then restart the affected server.
+        - >-
+          Otherwise, start any stopped hosts and bring the HTTP resource online. Because EVS1 has no
+          certificate, make sure that its HTTP virtual server does not require SSL.
   redundancy:
-    title: The next failure would not be felt
+    title: Restore redundancy
     hints:
-      - Two doors, two nodes, and two of all that has a plug.
-      - The top bar names what would be missing; NLB Manager shows whether both hosts are converged again.
-      - ["{twists}", "Put that right, and wait until both front-end servers are back."]
+      - Check both front-end servers, both nodes, and all redundant cable connections.
+      - >-
+        The top bar shows where redundancy is missing. Network Load Balancing Manager shows whether both
+        hosts have converged.
+      - - "{twists}"
+        - Fix the remaining problem, and wait until both front-end servers are back in service.
 twists:
-  paused: NODE2 was paused.
-  heartbeat-cable: The cable between NIC2 of both nodes was out.
-  array-feed: ARRAY1 had one power cord; the one for PSU2 belongs into UPS-A.
-  node2-path: HBA2 of NODE2 had no cable to B1 of ARRAY1.
-  web1-hangs: The web service of WEB1 hung, while load balancing went on to send it every second browser.
-  web2-hangs: The web service of WEB2 hung, while load balancing went on to send it every second browser.
-  both-stopped: Somebody had stopped load balancing on both hosts and had not started it again.
-  instance-offline: Somebody had taken the HTTP instance of EVS1 offline.
-  not-restarted: The HTTP instance of EVS1 had ended, and a colleague had set it not to be restarted.
-  certificate: Somebody had the HTTP virtual server of EVS1 ask for SSL, and it has no certificate.
+  paused: NODE2 was paused, so no groups could fail over to it.
+  heartbeat-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
+  array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
+  node2-path: HBA2 on NODE2 was not connected to port B1 on ARRAY1.
+  web1-hangs: >-
+    The web service on WEB1 stopped responding, but NLB continued to direct half the clients to that host.
+  web2-hangs: >-
+    The web service on WEB2 stopped responding, but NLB continued to direct half the clients to that host.
+  both-stopped: An administrator had stopped NLB on both hosts and had not restarted it.
+  instance-offline: An administrator had taken the EVS1 HTTP resource offline.
+  not-restarted: The EVS1 HTTP resource failed after a colleague had disabled automatic restart for it.
+  certificate: >-
+    The HTTP virtual server on EVS1 was configured to require SSL, but no certificate was installed.
 tempting:
-  restarts-the-mail-server: "Restart the node with the mail. Now the people with Outlook lose theirs too, although only the way of the browsers was blocked."
+  restarts-the-mail-server: >-
+    Restarting the active node extends the outage to Outlook users, even though the fault affects only
+    Outlook Web Access.
 lessons:
-  - Follow the way of a request, from the browser to the disk, and ask at each station who still gets through.
-  - Load balancing notices a dead computer. A web service that is dead on a living one is noticed by users.
-  - A remedy that takes the mail from those who have it needs a very good reason.
+  - >-
+    To isolate a fault, trace the request path from the browser to the disk, and check which clients can
+    reach each component.
+  - >-
+    NLB detects host failures, but not application failures. A host continues to receive traffic even if its
+    web service stops responding.
+  - Whenever possible, avoid fixes that interrupt service for unaffected users.

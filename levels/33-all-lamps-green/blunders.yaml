@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The node that works is restarted, so that the two find each other. The other one takes the quorum, and now this one stays out.
+  # Restarts the working node. The other node takes the quorum disk, and the restarted node cannot rejoin.
   - id: restarts-the-one-that-works
     tempting: true
     insert:
@@ -11,12 +11,12 @@ blunders:
           - { wait: 8m, do: { type: startClusterService, node: NODE1 } }
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 500 } }
 
-  # Everybody has mail and all lamps are green.
+  # Takes no action because email works and the link lights are green.
   - id: sees-no-trouble
     leaveOut: [road]
     expect: { outcome: lost, unmet: [both, survive] }
 
-  # Somebody wants to see whether the database has suffered.
+  # Dismounts a healthy store to inspect its database.
   - id: dismounts-the-store
     insert:
       - after: start

@@ -64,13 +64,14 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Since eleven the ports of the LAN switch talk to the uplink and the domain controller, and no longer to each other (W-9).
+# Since 11:00, the LAN switch has isolated the nodes from each other. Both can still reach the uplink and the
+# domain controller (W-9).
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   lasts: 504h
 
 twists:
-  # Why the private network had carried no heartbeats for weeks, unnoticed.
+  # The unnoticed problem that prevents the private network from carrying heartbeats.
   - draw: 1
     from:
       - id: unused # W-2

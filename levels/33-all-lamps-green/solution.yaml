@@ -1,4 +1,4 @@
-# The private network is there for this very case.
+# Repair the private network so that it can carry heartbeats.
 steps:
   - { for: unused, name: road, patience: 5m, do: { type: setNetworkProperties, network: Private, role: internal } }
   - { for: clients-only, name: road, patience: 5m, do: { type: setNetworkProperties, network: Private, role: internal } }

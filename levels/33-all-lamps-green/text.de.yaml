@@ -1,50 +1,83 @@
-title: Alle Lampen grün
-summary: Jedes Kabel steckt, jede Lampe ist grün, alle haben Mail, und die Knoten kennen einander nicht mehr. Dafür gab es eine zweite Straße; warum sie gesperrt war, ist jedes Mal ein anderer Fall.
+title: Knoten erreichen einander nicht
+summary: >-
+  Die Switchports sind aktiv, und Exchange läuft. Trotz zweier Netzwerke können die Knoten aber nicht mehr
+  miteinander kommunizieren. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Mittwoch, Viertel nach elf. Die Netzwerkabteilung schreibt: „Um elf haben wir den Switches ihre neuen Einstellungen gegeben. Nichts
-    ist umgefallen, alle Ports sind grün. Falls jemand etwas merkt, wir sind es nicht.“
+    Situation: Am Mittwoch um 11:15 Uhr schreibt das Netzwerkteam: „Wir haben um elf die neue
+    Switchkonfiguration eingespielt. Nichts ist ausgefallen, und alle Ports sind grün. Falls es Probleme
+    gibt, liegt es also nicht an uns.“ Die Statusanzeige am Empfang meldet NODE2 allerdings seit 11:00 Uhr
+    als ausgefallen. Ein Kollege schlägt vor: „Starten Sie einfach NODE1 neu, dann finden sich die beiden
+    schon wieder.“
   - >-
-    Niemand hat etwas gemerkt. Vierhundert Leute haben Mail. Nur der Bildschirm am Empfang zeigt NODE2 rot, seit elf.
+    Aufgabe: Ermitteln Sie, warum NODE2 den Cluster verlassen hat, und nehmen Sie den Knoten wieder in
+    Betrieb.
   - >-
-    Ihr Kollege würde NODE1 neu starten, „dann finden sie sich schon wieder“.
+    Vorgaben: Alle 400 Benutzer können weiterhin auf ihre Postfächer zugreifen. Vermeiden Sie
+    Unterbrechungen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
-  - { label: Public, value: "10.1.0.21 und 10.1.0.22, über LAN-SW1, alle Kommunikationen" }
-  - { label: Private, value: "192.168.10.1 und 192.168.10.2, Maske 255.255.255.0, ein Kabel von NIC2 zu NIC2, nur interne Clusterkommunikation" }
+  - { label: Public, value: "10.1.0.21 und 10.1.0.22, über LAN-SW1, Rolle „Alle Kommunikationen“" }
+  - label: Private
+    value: >-
+      192.168.10.1 und 192.168.10.2, Maske 255.255.255.0, Crossoverkabel zwischen den NIC2-Anschlüssen,
+      Rolle „Nur interne Clusterkommunikation“
 objectives:
   both:
-    title: Beide Knoten arbeiten wieder zusammen
+    title: Kommunikation zwischen den Knoten wiederherstellen
     hints:
-      - NODE2 ist an, und sein Clusterdienst versucht jede Minute beizutreten. Wen erreicht er nicht, und über welches Netzwerk?
       - >-
-        Über Public erreicht er den Domänencontroller und nicht NODE1; ein ping von einem Knoten zum anderen zeigt es. Für einen solchen
-        Tag haben die Taktsignale ein zweites Netzwerk. Vergleichen Sie Private mit dem Plan, in der Clusterverwaltung, in den
-        Netzwerkverbindungen beider Knoten und im Rack.
+        NODE2 läuft, und der Clusterdienst versucht jede Minute, dem Cluster beizutreten. Welche Computer
+        erreicht der Knoten über welches Netzwerk?
+      - >-
+        Ein Test mit ping zeigt, dass NODE2 über das Netzwerk Public den Domänencontroller erreicht, NODE1
+        aber nicht. In diesem Fall sollte das Netzwerk Private die Taktsignale übertragen. Vergleichen Sie
+        dessen Rolle, die Verbindungseinstellungen beider Knoten und die Verkabelung mit den Angaben unter
+        „Namen und Adressen“.
       - - "{twists}"
-        - Bringen Sie Private in Ordnung. NODE2 tritt in ein, zwei Minuten von selbst bei.
-        - An den Ports des Switches können Sie selbst nichts ändern. „Techniker rufen“, dann „Ein Netzwerk ist zwischen den Knoten unterbrochen“, Public; er braucht zwanzig Minuten, und es gibt wieder zwei Straßen.
+        - >-
+          Beheben Sie den Fehler im Netzwerk Private. NODE2 tritt dem Cluster nach ein bis zwei Minuten
+          automatisch wieder bei.
+        - >-
+          Den Switch können Sie nicht selbst konfigurieren. Klicken Sie auf „Techniker rufen“, wählen Sie
+          „Die Verbindung zwischen den Knoten ist unterbrochen“, und geben Sie das Netzwerk Public an. Nach
+          20 Minuten stehen wieder beide Netzwerke zur Verfügung.
   survive:
-    title: Etwas ist ausgefallen, und die Benutzer haben Mail
+    title: Nächsten Ausfall überstehen
     hints:
-      - Sind beide Knoten aktiv, ist nichts mehr zu tun. Lassen Sie die Zeit laufen.
-      - Die Ereignisanzeige des Knotens, der übrig ist, sagt, was der Cluster getan hat.
-      - Bleibt EVS1 weg, sehen Sie nach, ob NODE2 aktiv ist, und bringen Sie die Gruppe dort online.
+      - Wenn beide Knoten in Betrieb sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
+      - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
+      - >-
+        Wenn EVS1 offline bleibt, stellen Sie sicher, dass NODE2 in Betrieb ist, und schalten Sie die Gruppe
+        dort online.
 twists:
-  unused: Private war so eingestellt, dass der Cluster es nicht verwendet.
-  clients-only: Private war nur für Clients eingestellt, und Clients gibt es dort nicht.
-  no-cable: Das Kabel zwischen NIC2 beider Knoten war draußen.
-  connection-off: Auf NODE2 war die Verbindung Private deaktiviert.
-  other-subnet: Auf NODE2 hatte Private die Adresse 192.168.11.2, in einem anderen Subnetz als NODE1.
-  power: NODE1 verlor seinen Strom.
-  hang: Auf NODE1 stand Windows still.
-  system-disk: NODE1 verlor den Datenträger mit Windows.
-  service-crash: Der Clusterdienst von NODE1 brach ab.
-  adapter: Der öffentliche Netzwerkadapter von NODE1 fiel aus.
+  unused: Das Netzwerk Private war nicht für die Verwendung im Cluster aktiviert.
+  clients-only: >-
+    Das Netzwerk Private war nur für den Clientzugriff konfiguriert und übertrug daher keine Taktsignale.
+  no-cable: >-
+    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+  connection-off: Auf NODE2 war die Netzwerkverbindung Private deaktiviert.
+  other-subnet: >-
+    Die Verbindung Private auf NODE2 hatte die Adresse 192.168.11.2 und befand sich damit in einem anderen
+    Subnetz als NODE1.
+  power: Die Stromversorgung von NODE1 fiel aus.
+  hang: Auf NODE1 reagierte Windows nicht mehr.
+  system-disk: Der Systemdatenträger von NODE1 fiel aus.
+  service-crash: Der Clusterdienst auf NODE1 wurde unerwartet beendet.
+  adapter: Auf NODE1 fiel der Adapter für das öffentliche Netzwerk aus.
 tempting:
-  restarts-the-one-that-works: "Einen Knoten nach dem anderen neu starten, damit sie sich finden. Sie tauschen nur die Plätze: Kein Neustart gibt ihnen ein Netz, auf dem sie sich hören."
+  restarts-the-one-that-works: >-
+    Wenn Sie die Knoten nacheinander neu starten, wechselt lediglich der aktive Knoten. Die
+    Netzwerkverbindung zwischen ihnen wird dadurch nicht wiederhergestellt.
 lessons:
-  - Eine grüne Lampe sagt, dass ein Draht da ist. Ob am anderen Ende jemand antwortet, fragt man mit ping, von jedem Knoten zu jedem.
-  - Hören die Knoten einander nicht, entscheidet der Quorumdatenträger, und einer geht. Den neu zu starten, der blieb, ändert nur, wer es ist, und kostet einen Ausfall.
-  - Zwei Netzwerke sind nur dann zwei, wenn jedes es allein könnte. Bei diesem hatte es niemand probiert.
+  - >-
+    Eine grüne Verbindungs-LED zeigt nur an, dass eine physische Verbindung besteht. Prüfen Sie mit ping, ob
+    jeder Knoten alle anderen erreicht.
+  - >-
+    Wenn die Knoten nicht miteinander kommunizieren können, bleibt nur der Knoten im Cluster, der den
+    Quorumdatenträger reservieren kann. Ein Neustart dieses Knotens vertauscht lediglich die Rollen und
+    verursacht einen Ausfall.
+  - >-
+    Zwei Netzwerke bieten nur dann Redundanz, wenn jedes die Taktsignale allein übertragen kann. Testen Sie
+    daher jedes Netzwerk einzeln.

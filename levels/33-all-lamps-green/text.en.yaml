@@ -1,49 +1,70 @@
-title: All lamps green
-summary: Every cable is in, every lamp is green, everybody has mail, and the nodes no longer know each other. There was a second road for that; each run has another reason why it was shut.
+title: The nodes cannot communicate
+summary: >-
+  The switch ports are up and email is working, but the nodes have lost contact despite having two networks.
+  The cause varies from run to run.
 briefing:
   - >-
-    Wednesday, a quarter past eleven. The network department writes: “At eleven we have given the switches their new settings. Nothing
-    fell over, all ports are green. If anybody notices anything, it is not us.”
-  - >-
-    Nobody has noticed anything. Four hundred people have mail. But the monitor at reception shows NODE2 red, since eleven.
-  - >-
-    Your colleague would restart NODE1, “then they will find each other again”.
+    Situation: At 11:15 AM on Wednesday, the network team writes: “We rolled out the new switch
+    configuration at 11:00. Nothing went down and all ports are green, so if you see any problems, it isn’t
+    us.” However, the status display at reception has shown NODE2 as down since 11:00. A colleague suggests,
+    “Just restart NODE1, and they’ll find each other again.”
+  - "Task: Find out why NODE2 left the cluster, and return it to service."
+  - "Constraints: All 400 users can still access their mailboxes. Avoid interrupting their work."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, on NODE1" }
-  - { label: Public, value: "10.1.0.21 and 10.1.0.22, by LAN-SW1, all communications" }
-  - { label: Private, value: "192.168.10.1 and 192.168.10.2, mask 255.255.255.0, a cable from NIC2 to NIC2, internal cluster communications only" }
+  - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
+  - { label: Public, value: "10.1.0.21 and 10.1.0.22, connected through LAN-SW1, all communications" }
+  - label: Private
+    value: >-
+      192.168.10.1 and 192.168.10.2, mask 255.255.255.0, crossover cable between the NIC2 ports, internal
+      cluster communications only
 objectives:
   both:
-    title: Both nodes work together again
+    title: Restore communication between the nodes
     hints:
-      - NODE2 is on, and its Cluster service tries to join each minute. Whom does it not reach, and by which network?
       - >-
-        By Public it reaches the domain controller and not NODE1; a ping from one node to the other shows it. Heartbeats have a second
-        network for such a day. Compare Private with the plan, in Cluster Administrator, in Network Connections of both nodes and in the rack.
+        NODE2 is running, and its Cluster service tries to join the cluster every minute. Which computers
+        can it reach on each network?
+      - >-
+        A ping test shows that NODE2 can reach the domain controller over the Public network, but cannot
+        reach NODE1. The Private network should provide a second path for heartbeats. Compare its role, its
+        connection settings on both nodes, and its cabling with the values under “Names and addresses”.
       - - "{twists}"
-        - Put Private right. NODE2 joins by itself within a minute or two.
-        - The ports of the switch are not yours. “Call a technician”, then “A network is interrupted between the nodes”, Public; he needs twenty minutes, and there are two roads again.
+        - Fix the Private network. NODE2 rejoins the cluster automatically within a minute or two.
+        - >-
+          You cannot reconfigure the switch yourself. Click “Call a technician”, select “A network link
+          between the nodes is down”, and specify the Public network. The repair takes 20 minutes and
+          restores the second heartbeat path.
   survive:
-    title: Something has failed, and the users have mail
+    title: Survive the next failure
     hints:
-      - If both nodes are up, nothing is left to do. Let time pass.
-      - Event Viewer on the node that is left tells what the cluster did.
-      - If EVS1 stays away, see whether NODE2 is up, and bring the group online there.
+      - If both nodes are up, no further action is required. Wait for the failure.
+      - Open Event Viewer on the surviving node to see how the cluster responded.
+      - If EVS1 stays offline, make sure that NODE2 is up, and then bring the group online on that node.
 twists:
-  unused: Private was set not to be used by the cluster.
-  clients-only: Private was set for clients only, and there are none on it.
-  no-cable: The cable between NIC2 of both nodes was out.
-  connection-off: The connection Private was disabled on NODE2.
-  other-subnet: Private had the address 192.168.11.2 on NODE2, in another subnet than NODE1.
-  power: NODE1 lost its power.
-  hang: Windows stood still on NODE1.
-  system-disk: NODE1 lost the disk with Windows.
-  service-crash: The Cluster service of NODE1 ended.
-  adapter: The public network adapter of NODE1 died.
+  unused: The Private network was not enabled for cluster use.
+  clients-only: >-
+    The Private network was configured for client access only, so it did not carry heartbeats.
+  no-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
+  connection-off: The Private network connection was disabled on NODE2.
+  other-subnet: >-
+    The Private connection on NODE2 used 192.168.11.2, which put it on a different subnet from NODE1.
+  power: NODE1 lost power.
+  hang: Windows stopped responding on NODE1.
+  system-disk: The system disk in NODE1 failed.
+  service-crash: The Cluster service on NODE1 terminated unexpectedly.
+  adapter: The public network adapter in NODE1 failed.
 tempting:
-  restarts-the-one-that-works: "Restart one node after the other, so that they find each other. They only swap places: no restart gives them a network on which to talk."
+  restarts-the-one-that-works: >-
+    Restarting the nodes one at a time only changes which node runs the cluster. It does not restore network
+    connectivity between them.
 lessons:
-  - A green lamp says that a wire is there. Whether anybody answers at its other end is asked with ping, from each node to each.
-  - When the nodes do not hear each other, the quorum disk decides, and one of them goes. To restart the one that stayed changes who it is, and costs an outage.
-  - Two networks are two only while each of them could do it alone. Nobody had tried this one.
+  - >-
+    A green link light indicates only a physical connection. To verify connectivity, ping each node from
+    every other node.
+  - >-
+    When the nodes cannot communicate, they arbitrate for the quorum disk, and the losing node leaves the
+    cluster. Restarting the surviving node only reverses the roles and causes an outage.
+  - >-
+    Two networks provide redundancy only if each can carry heartbeats on its own. Test each network
+    separately.

@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # The next colleague restarts what the last one has changed. It comes back as it was left.
+  # Restarts both nodes, which does not undo the overnight changes.
   - id: restarts-everything
     tempting: true
     insert:

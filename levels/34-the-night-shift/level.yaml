@@ -66,7 +66,8 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# The router was away from three to half past (W-17). It came back by itself; what was done about it in the meantime has stayed.
+# The router was down from 03:00 to 03:30 (W-17). The troubleshooting changes made during that time are still
+# in place.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:
@@ -74,7 +75,7 @@ past:
   lasts: 504h
 
 twists:
-  # What he tried second, and left so.
+  # An earlier change by the colleague, which reduces redundancy.
   - draw: 1
     from:
       - id: public-role # W-41
@@ -88,7 +89,7 @@ twists:
       - id: node1-feed
         past: [{ wait: 5m, do: { type: disconnectCable, port: NODE1/psu1 } }]
 
-  # What he did last, before he went home.
+  # The colleague's last change, which causes the current outage.
   - draw: 1
     from:
       - id: offline

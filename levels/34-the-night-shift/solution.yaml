@@ -1,4 +1,4 @@
-# Four minutes to read what was done at night, then it is undone, the last of it first.
+# Allow four minutes to review the overnight changes, and then undo them in reverse order.
 steps:
   - { for: offline, wait: 4m, name: mail, do: { type: onlineGroup, group: EVS1 } }
   - { for: no-kerberos, wait: 4m, name: mail, do: { type: offlineGroup, group: EVS1 } }

@@ -1,51 +1,80 @@
-title: Die Nachtschicht
-summary: Der Router war letzte Nacht eine halbe Stunde weg und kam von selbst zurück. Bis dahin war ein Kollege fleißig. Finden Sie heraus, was er getan hat, und machen Sie es rückgängig.
+title: Ausfall nach der Nachtschicht
+summary: >-
+  In der Nacht war ein Router 30 Minuten lang ausgefallen. Ein Kollege hat den Fehler im Cluster gesucht und
+  dabei einiges geändert. Finden Sie die Änderungen, und machen Sie sie rückgängig.
 briefing:
   - >-
-    Donnerstag, Viertel nach sechs. Auf der Tastatur liegt ein Zettel: „Mail war ab drei Uhr weg, für alle außerhalb dieses Raums. Habe
-    Kabel, Netzwerkrollen, Besitzer der Platte und mehr probiert und das meiste zurückgestellt. Der Router antwortet wieder,
-    also müsste die Mail gehen. Gehe heim. K.“
+    Situation: Am Donnerstag um 6:15 Uhr finden Sie eine Notiz Ihres Kollegen K.: „Ab drei Uhr kam außerhalb
+    dieses Raums niemand mehr an seine E-Mails. Ich habe Kabel, Netzwerkrollen, Datenträgerbesitzer und noch
+    einiges mehr geändert und das meiste wieder zurückgestellt. Der Router antwortet wieder, also müsste
+    alles laufen. Ich mache jetzt Feierabend.“ Die 350 Benutzer der Frühschicht können jedoch nicht auf ihre
+    Postfächer zugreifen. Das Netzwerkteam erklärt: „Unser Router war von drei bis halb vier ausgefallen.
+    Wenn es jetzt noch Probleme gibt, liegt es an euch.“
   - >-
-    Sie geht nicht. Die Frühschicht, 350 Leute, hat keine Mail. Die Netzwerkabteilung sagt: „Unser Router war von drei bis halb vier
-    weg, das ist vorbei. Seither könnt es nur noch ihr sein.“
-  - >-
-    K. schläft, und sein Telefon ist aus.
+    Aufgabe: Finden Sie die verbliebenen Änderungen, und machen Sie sie rückgängig, um Postfachzugriff und
+    Redundanz wiederherzustellen.
+  - "Vorgaben: Ihr Kollege schläft und ist telefonisch nicht erreichbar."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S, gewöhnlich auf NODE1" }
-  - { label: Netzwerkname von EVS1, value: "mit DNS-Registrierung und Kerberos-Authentifizierung" }
-  - { label: Netzwerke, value: "Public für alle Kommunikationen, Private nur für interne Clusterkommunikation" }
+  - label: Virtueller Exchange-Server
+    value: EVS1, 10.1.0.31, Datenträger S, normalerweise auf NODE1
+  - label: Netzwerkname von EVS1
+    value: DNS-Registrierung erforderlich, Kerberos-Authentifizierung aktiviert
+  - label: Netzwerke
+    value: Public für die gesamte Kommunikation, Private nur für die interne Clusterkommunikation
 objectives:
   mail:
-    title: Alle haben wieder Mail
+    title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
-      - Seit halb vier ist hier nichts ausgefallen. Also wurde etwas ausgeschaltet oder anders eingestellt.
       - >-
-        Auch was ein Mensch getan hat, steht in den Protokollen, nur ohne Fehler davor: Gruppen offline genommen, Dienste beendet, Computer
-        heruntergefahren. Sehen Sie in die Systemprotokolle beider Knoten zwischen drei und vier Uhr und ins Rack.
+        Seit 3:30 Uhr ist keine Komponente ausgefallen. Suchen Sie nach Geräten, Diensten oder Gruppen, die
+        abgeschaltet oder umkonfiguriert wurden.
+      - >-
+        Manuelle Eingriffe wie das Beenden eines Dienstes oder das Offlineschalten einer Gruppe erscheinen
+        ohne vorangehenden Fehler in den Protokollen. Prüfen Sie auf beiden Knoten die Einträge im
+        Systemprotokoll zwischen 3:00 und 4:00 Uhr. Kontrollieren Sie auch die Geräte im Rack.
       - - "{twists}"
-        - Machen Sie rückgängig, was er zuletzt getan hat. Server und Speichersysteme haben einen Knopf, beendete Dienste und Gruppen einen Befehl in der Clusterverwaltung.
-        - Ein Netzwerkname lässt sich ändern, solange seine Gruppe offline ist.
+        - >-
+          Machen Sie zuerst die letzte Änderung rückgängig. Schalten Sie ausgeschaltete Server und
+          Speichersysteme ein. In der Clusterverwaltung können Sie den Clusterdienst starten und Gruppen
+          online schalten.
+        - Wenn Sie eine Netzwerknamenressource ändern müssen, schalten Sie vorher die Gruppe offline.
   redundancy:
-    title: Den nächsten Ausfall würde niemand spüren
+    title: Redundanz wiederherstellen
     hints:
-      - Er hat mehreres probiert, schreibt er. Eines davon haben Sie gefunden.
-      - Die obere Leiste nennt, was fehlen würde. Vergleichen Sie Stecker, Netzwerke und mögliche Besitzer mit dem Plan.
-      - ["{twists}", "Machen Sie auch das rückgängig."]
+      - >-
+        In der Notiz ist von mehreren Änderungen die Rede. Bisher haben Sie nur eine davon rückgängig
+        gemacht.
+      - >-
+        Die obere Leiste zeigt, wo Redundanz fehlt. Prüfen Sie die Verkabelung und die möglichen Besitzer,
+        und vergleichen Sie die Netzwerkrollen mit den Angaben unter „Namen und Adressen“.
+      - - "{twists}"
+        - Machen Sie die verbliebene Änderung rückgängig.
 twists:
-  public-role: K. hatte das Netzwerk Public auf „nur für Clients“ gestellt.
-  heartbeat-cable: K. hatte das Kabel zwischen NIC2 beider Knoten gezogen.
-  node2-path: K. hatte das Kabel zwischen HBA1 von NODE2 und A1 von ARRAY1 gezogen.
-  disk-owners: K. hatte NODE2 aus den möglichen Besitzern von Datenträger S genommen.
-  node1-feed: K. hatte das Netzkabel von PSU1 an NODE1 aus PDU-A gezogen.
-  offline: K. hatte die Gruppe EVS1 offline genommen.
-  no-kerberos: K. hatte für EVS1 Network Name Kerberos ausgeschaltet. Der Name hat ein Computerobjekt und geht ohne nicht online.
-  services-stopped: K. hatte auf beiden Knoten den Clusterdienst beendet.
-  array-off: K. hatte ARRAY1 ausgeschaltet und nicht wieder ein.
-  shut-down: K. hatte beide Server heruntergefahren.
+  public-role: Ihr Kollege hatte das Netzwerk Public auf den Clientzugriff beschränkt.
+  heartbeat-cable: >-
+    Ihr Kollege hatte das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten abgezogen.
+  node2-path: >-
+    Ihr Kollege hatte das Kabel zwischen HBA1 von NODE2 und Anschluss A1 von ARRAY1 abgezogen.
+  disk-owners: Ihr Kollege hatte NODE2 als möglichen Besitzer von Disk S entfernt.
+  node1-feed: >-
+    Ihr Kollege hatte das Netzkabel zwischen PDU-A und dem Netzteil PSU1 von NODE1 abgezogen.
+  offline: Ihr Kollege hatte die Gruppe EVS1 offline geschaltet.
+  no-kerberos: >-
+    Ihr Kollege hatte die Kerberos-Authentifizierung für EVS1 Network Name deaktiviert. Da für den Namen ein
+    Computerobjekt existiert, lässt er sich ohne Kerberos nicht online schalten.
+  services-stopped: Ihr Kollege hatte den Clusterdienst auf beiden Knoten beendet.
+  array-off: Ihr Kollege hatte ARRAY1 ausgeschaltet und nicht wieder eingeschaltet.
+  shut-down: Ihr Kollege hatte beide Knoten heruntergefahren.
 tempting:
-  restarts-everything: "Beide Knoten neu starten, ohne zu lesen, was nachts getan wurde. Der Cluster merkt sich Einstellungen, und kein Neustart steckt ein Kabel ein."
+  restarts-everything: >-
+    Wenn Sie beide Knoten neu starten, ohne die nächtlichen Änderungen zu prüfen, verlieren Sie Zeit. Ein
+    Neustart korrigiert weder Clustereinstellungen noch die Verkabelung.
 lessons:
-  - Um drei Uhr fehlte dem Cluster nichts. Wer zuerst fragt, wem sonst noch etwas fehlt, findet den Router in einer Minute.
-  - Ändern Sie eine Sache, sehen Sie nach, und ändern Sie sie zurück, wenn sie nicht half. Was nichts half und bleibt, ist der nächste Ausfall.
-  - In einer Notiz für die nächste Schicht stehen Zeiten und Namen. „Verschiedenes“ ist keine.
+  - >-
+    Zu Beginn des Ausfalls lief der Cluster fehlerfrei. Die Frage, ob auch andere Dienste betroffen sind,
+    hätte schnell zum Router als Ursache geführt.
+  - >-
+    Nehmen Sie jeweils nur eine Änderung vor, prüfen Sie das Ergebnis, und machen Sie wirkungslose
+    Änderungen rückgängig. Vergessene Änderungen können den nächsten Ausfall verursachen.
+  - Dokumentieren Sie für die Schichtübergabe genau, was Sie wann geändert haben.

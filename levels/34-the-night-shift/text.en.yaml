@@ -1,51 +1,70 @@
-title: The night shift
-summary: The router was away for half an hour last night and came back by itself. A colleague had been busy until then. Find out what he did, and undo it.
+title: No email after the night shift
+summary: >-
+  A router was down for 30 minutes last night, and a colleague tried to fix the outage by changing the
+  cluster. Find the changes and undo them.
 briefing:
   - >-
-    Thursday, a quarter past six. A note lies on the keyboard: “Mail was gone from three o'clock, for everybody outside of this room.
-    Have tried cables, network roles, owners of the disk and more, and put most of it back. The router answers again, so mail
-    should too. Going home. K.”
-  - >-
-    It does not. The early shift, 350 people, has no mail. The network department says: “Our router was down from three to half past,
-    that is over. Since then it can only be you.”
-  - >-
-    K. sleeps, and his telephone is off.
+    Situation: At 6:15 AM on Thursday, you find a note from your colleague K.: “Email went down at 3:00 for
+    everyone outside this room. I tried changing cables, network roles, disk owners, and a few other things,
+    and I put most of it back. The router is responding again, so email should be fine. I’m heading home.”
+    However, the 350 users on the early shift cannot access their mailboxes. The network team says, “Our
+    router was down from 3:00 to 3:30. Anything after that is on your end.”
+  - "Task: Find and undo the remaining changes to restore mailbox access and redundancy."
+  - "Constraints: Your colleague is asleep and cannot be reached by phone."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }
-  - { label: Network name of EVS1, value: "with DNS registration and Kerberos authentication" }
-  - { label: Networks, value: "Public for all communications, Private for internal cluster communications only" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }
+  - { label: EVS1 network name, value: "DNS registration required, Kerberos authentication enabled" }
+  - label: Networks
+    value: Public for all communications, Private for internal cluster communications only
 objectives:
   mail:
-    title: Everybody has mail again
+    title: Restore mailbox access for all users
     hints:
-      - Nothing has failed here since half past three. So something was switched off, or set otherwise.
       - >-
-        What a person did stands in the logs as well, without an error before it: groups taken offline, services stopped, computers shut
-        down. Look at the System logs of both nodes between three and four o'clock, and at the rack.
+        No component has failed since 3:30 AM. Look for a device, service, or group that was shut down or
+        reconfigured.
+      - >-
+        Administrative actions, such as stopping a service or taking a group offline, appear in the logs
+        without a preceding error. On both nodes, review the System log entries from 3:00 to 4:00 AM. Also
+        inspect the devices in the rack.
       - - "{twists}"
-        - Undo what he did last. Servers and arrays have a button, stopped services and groups a command in Cluster Administrator.
-        - A network name is changed while its group is offline.
+        - >-
+          Undo the most recent change first. Turn on any server or array that is off. Use Cluster
+          Administrator to start the Cluster service and bring groups online.
+        - If you need to change a Network Name resource, take its group offline first.
   redundancy:
-    title: The next failure would not be felt
+    title: Restore redundancy
     hints:
-      - He tried several things, he writes. You have found one.
-      - The top bar names what would be missing. Compare plugs, networks and possible owners with the plan.
-      - ["{twists}", "Undo that too."]
+      - The note mentions several changes. So far, you have undone only one.
+      - >-
+        The top bar shows where redundancy is missing. Check the cabling and the possible owners, and
+        compare the network roles with those under “Names and addresses”.
+      - - "{twists}"
+        - Undo the remaining change.
 twists:
-  public-role: K. had set the network Public to clients only.
-  heartbeat-cable: K. had pulled the cable between NIC2 of both nodes.
-  node2-path: K. had pulled the cable between HBA1 of NODE2 and A1 of ARRAY1.
-  disk-owners: K. had taken NODE2 off the possible owners of Disk S.
-  node1-feed: K. had pulled the cord of PSU1 of NODE1 out of PDU-A.
-  offline: K. had taken the group EVS1 offline.
-  no-kerberos: K. had switched off Kerberos for EVS1 Network Name, which has a computer object and so does not come online without.
-  services-stopped: K. had stopped the Cluster service on both nodes.
-  array-off: K. had switched ARRAY1 off and not on again.
-  shut-down: K. had shut both servers down.
+  public-role: Your colleague had configured the Public network for client access only.
+  heartbeat-cable: >-
+    Your colleague had unplugged the heartbeat cable between the NIC2 ports on the two nodes.
+  node2-path: Your colleague had unplugged the cable between HBA1 on NODE2 and port A1 on ARRAY1.
+  disk-owners: Your colleague had removed NODE2 from the possible owners of Disk S.
+  node1-feed: Your colleague had unplugged the power cord between PSU1 on NODE1 and PDU-A.
+  offline: Your colleague had taken the EVS1 group offline.
+  no-kerberos: >-
+    Your colleague had disabled Kerberos authentication for EVS1 Network Name. Because the name has a
+    computer object, it cannot come online without Kerberos.
+  services-stopped: Your colleague had stopped the Cluster service on both nodes.
+  array-off: Your colleague had left ARRAY1 turned off.
+  shut-down: Your colleague had shut down both nodes.
 tempting:
-  restarts-everything: "Restart both nodes before reading what was done at night. The cluster remembers settings, and no restart plugs a cable in."
+  restarts-everything: >-
+    Restarting both nodes before you review the overnight changes wastes time. A restart does not revert
+    cluster settings or reconnect cables.
 lessons:
-  - The cluster was well at three o'clock. Whoever asks first who else is without anything finds the router in a minute.
-  - Change one thing, look, and change it back when it did not help. What helped nothing and stays is the next failure.
-  - A note for the next shift has times and names in it. “Several things” is none.
+  - >-
+    The cluster was healthy when the outage began. Checking whether other services were also affected would
+    have quickly identified the router as the cause.
+  - >-
+    Make one change at a time, check the result, and undo the change if it does not help. Leftover changes
+    can cause the next outage.
+  - In a shift handoff note, record exactly what you changed and when.

@@ -1,12 +1,12 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Everybody has mail again, and it is Friday afternoon.
+  # Postpones the repair because failover has restored service.
   - id: leaves-it-for-monday
     tempting: true
     leaveOut: [repair]
     expect: { outcome: lost, unmet: [redundancy, second] }
 
-  # First the vendor is to look at it. The second failure does not wait for him.
+  # Waits for the vendor to inspect the node. The second failure occurs in the meantime.
   - id: repairs-it-later
     for: then-hangs
     leaveOut: [repair]
@@ -27,7 +27,7 @@ blunders:
           - { wait: 5m, do: { type: onlineGroup, group: EVS1 } }
     expect: { outcome: won, medal: bronze, loss: { kind: diagnosis, userMinutes: 2000 } }
 
-  # The node is back, so its mail is taken home, on a Friday afternoon.
+  # Moves EVS1 back to the repaired node during business hours.
   - id: takes-the-mail-home
     for: then-hangs
     insert:

@@ -71,7 +71,7 @@ past:
   lasts: 504h
 
 twists:
-  # The first failure is over after two minutes, for the users.
+  # The first failure interrupts users for about two minutes.
   - draw: 1
     from:
       - id: first-hangs
@@ -87,7 +87,7 @@ twists:
       - id: first-adapter
         faults: [{ id: first, kind: nic, target: { kind: port, port: NODE1/nic1 }, delay: [2m, 4m] }]
 
-  # The second finds whatever the first has left.
+  # The second failure tests whether the first was repaired.
   - draw: 1
     from:
       - id: then-hangs

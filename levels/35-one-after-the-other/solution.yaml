@@ -1,4 +1,4 @@
-# As soon as the mail is back the node that fell is mended, before anything else can fall.
+# Repair the failed node as soon as failover completes, before the second failure occurs.
 steps:
   - { for: first-hangs, name: repair, untilObjective: first, do: { type: holdPowerButton, device: NODE1 } }
   - { for: first-hangs, name: repair, patience: 1m, do: { type: pressPowerButton, device: NODE1 } }

@@ -1,54 +1,82 @@
-title: Eins nach dem anderen
-summary: Ein Ausfall am Freitagnachmittag, und nach zwei Minuten ist die Mail wieder da. Wie lange belassen Sie es dabei? Beide Ausfälle sind jedes Mal andere.
+title: Zwei Ausfälle in Folge bewältigen
+summary: >-
+  Am Freitagnachmittag fällt ein Knoten aus, und nach zwei Minuten ist das Failover abgeschlossen. Kann die
+  Reparatur bis Montag warten? Die Störungen variieren je nach Durchlauf.
 briefing:
   - >-
-    Freitag, halb zwei. Das Haus leert sich. Der Cluster läuft seit drei Wochen ohne ein Wort, und Ihr Chef sagt auf dem Weg zum
-    Aufzug: „Wenn etwas passiert, macht das der Cluster doch von selbst? Dafür haben wir ja zwei.“
+    Situation: Es ist Freitag, 13:30 Uhr, und der Cluster läuft seit drei Wochen störungsfrei. Auf dem Weg
+    zum Aufzug sagt Ihr Chef: „Wenn etwas ausfällt, regelt der Cluster das doch von selbst, oder? Dafür
+    haben wir ja zwei Server.“
   - >-
-    Vierhundert Leute haben ihre Mail von EVS1, viele heute bis spät: Das Quartal geht zu Ende.
+    Aufgabe: Halten Sie EVS1 heute Nachmittag verfügbar. Mindestens eine Komponente wird ohne Vorwarnung
+    ausfallen.
   - >-
-    Etwas wird passieren. Was und an welchem Teil, weiß niemand; auch nicht, ob es dabei bleibt.
+    Vorgaben: Wegen des Quartalsabschlusses benötigen viele der 400 Benutzer ihr Postfach bis spät am Abend.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
-  - { label: NODE1, value: "NIC1 in Port 2 von LAN-SW1, HBA1 in A0, HBA2 in B0, PSU1 in PDU-A, PSU2 in UPS-A" }
+  - label: Verkabelung von NODE1
+    value: NIC1 an Port 2 von LAN-SW1, HBA1 an A0, HBA2 an B0, PSU1 an PDU-A, PSU2 an UPS-A
 objectives:
   first:
-    title: Etwas ist ausgefallen, und alle haben wieder Mail
+    title: Ersten Ausfall überstehen
     hints:
-      - Lassen Sie die Zeit laufen, bis der Pager läutet. Beobachten Sie dann EVS1 in der Clusterverwaltung von NODE2.
-      - Der Cluster braucht etwa zwei Minuten. Sie braucht er dafür nicht.
+      - >-
+        Warten Sie, bis der Pager eine Störung meldet. Beobachten Sie dann EVS1 in der Clusterverwaltung auf
+        NODE2.
+      - Das Failover erfolgt automatisch und dauert etwa zwei Minuten.
       - Warten Sie, bis EVS1 auf NODE2 online ist.
   redundancy:
-    title: Den nächsten Ausfall würde niemand spüren
+    title: Redundanz wiederherstellen
     hints:
-      - Zwei Knoten waren für einen Ausfall da. Den gab es jetzt.
       - >-
-        Was ist mit NODE1, hat er Strom, antwortet er, erreicht er das LAN und die Datenträger? Stecker und Lampen zeigt das Rack, und
-        was NODE2 zuerst vermisst hat, steht in dessen Systemprotokoll.
-      - - Steht Windows still, halten Sie den Netzschalter gedrückt und drücken ihn dann noch einmal. Sind die Netzkabel draußen, stecken Sie sie ein und drücken ihn dann.
-        - Hat NIC1, HBA1 oder HBA2 kein Kabel, stecken Sie es dorthin, wo es nach dem Plan hingehört.
-        - Steckt das Kabel und die Lampe von NIC1 ist dunkel, ist der Adapter defekt. Wählen Sie „Techniker rufen“; er braucht zwanzig Minuten.
+        Ein Cluster mit zwei Knoten verkraftet nur den Ausfall eines Knotens. Bis zur Reparatur von NODE1
+        ist kein weiteres Failover möglich.
+      - >-
+        Prüfen Sie, ob NODE1 mit Strom versorgt wird, reagiert und Zugriff auf das LAN und die gemeinsamen
+        Datenträger hat. Kontrollieren Sie Kabel und LEDs, und suchen Sie im Systemprotokoll von NODE2 nach
+        der ersten Warnung.
+      - - >-
+          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
+          ausschaltet. Schalten Sie den Server dann wieder ein.
+        - Wenn die Netzkabel abgezogen sind, schließen Sie sie wieder an, und drücken Sie den Netzschalter.
+        - >-
+          Wenn an NIC1, HBA1 oder HBA2 das Kabel fehlt, schließen Sie es wieder an. Die Belegung finden Sie
+          unter „Namen und Adressen“.
+        - >-
+          Wenn NIC1 angeschlossen ist, die Verbindungs-LED aber nicht leuchtet, ist der Adapter defekt.
+          Klicken Sie auf „Techniker rufen“. Die Reparatur dauert 20 Minuten.
   second:
-    title: Es ist wieder geschehen, und alle haben noch einmal Mail
+    title: Zweiten Ausfall überstehen
     hints:
-      - Waren beide Knoten rechtzeitig aktiv, ist nichts mehr zu tun.
-      - Die Ereignisanzeige von NODE1 sagt, was der Cluster getan hat.
-      - Bleibt EVS1 weg, bringen Sie zuerst NODE1 in Ordnung, dann den anderen Knoten, dann die Gruppe online.
+      - Wenn Sie NODE1 rechtzeitig repariert haben, müssen Sie nichts weiter tun.
+      - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
+      - >-
+        Wenn EVS1 offline bleibt, reparieren Sie zuerst NODE1 und dann NODE2. Schalten Sie die Gruppe
+        anschließend online.
 twists:
-  first-hangs: Zuerst stand auf NODE1 Windows still.
-  first-dark: Zuerst verlor NODE1 seinen Strom; beide Netzkabel waren draußen.
-  first-plug: Zuerst ging das Kabel aus NIC1 von NODE1.
-  first-disks: Zuerst verlor NODE1 einen Weg zu den Datenträgern, dann den anderen.
-  first-adapter: Zuerst fiel der öffentliche Netzwerkadapter von NODE1 aus.
-  then-hangs: Dann stand Windows auf dem Knoten still, der übernommen hatte.
-  then-dark: Dann verlor der Knoten seinen Strom, der übernommen hatte.
-  then-adapter: Dann fiel der öffentliche Netzwerkadapter von NODE2 aus.
-  then-service: Dann brach der Clusterdienst auf dem Knoten ab, der übernommen hatte.
-  then-system-disk: Dann verlor der Knoten den Datenträger mit Windows, der übernommen hatte.
+  first-hangs: Zuerst reagierte Windows auf NODE1 nicht mehr.
+  first-dark: Zuerst fiel NODE1 aus, weil beide Netzkabel abgezogen wurden.
+  first-plug: Zuerst löste sich das Netzwerkkabel an NIC1 von NODE1.
+  first-disks: Zuerst fielen nacheinander beide Speicherpfade von NODE1 aus.
+  first-adapter: Zuerst fiel auf NODE1 der Adapter für das öffentliche Netzwerk aus.
+  then-hangs: Später reagierte Windows auf dem Knoten nicht mehr, der EVS1 übernommen hatte.
+  then-dark: Später fiel die Stromversorgung des Knotens aus, der EVS1 übernommen hatte.
+  then-adapter: Später fiel auf NODE2 der Adapter für das öffentliche Netzwerk aus.
+  then-service: Später stürzte der Clusterdienst auf dem Knoten ab, der EVS1 übernommen hatte.
+  then-system-disk: Später fiel der Systemdatenträger des Knotens aus, der EVS1 übernommen hatte.
 tempting:
-  leaves-it-for-monday: "Den ausgefallenen Knoten bis Montag liegen lassen, weil alle wieder Mail haben. Beim zweiten Ausfall ist kein Knoten mehr da."
+  leaves-it-for-monday: >-
+    Wenn Sie die Reparatur auf Montag verschieben, bleibt der Cluster ohne Redundanz. Beim zweiten Ausfall
+    steht dann kein Knoten für das Failover zur Verfügung.
 lessons:
-  - Nach einem Failover haben die Benutzer ihre Mail, und Sie haben einen einzigen Server. Der Ausfall ist vorbei, wenn es wieder zwei sind.
-  - Erst reparieren, dann nach dem Warum fragen. Fotografieren Sie den Bildschirm, kopieren Sie die Protokolle, und drücken Sie auf den Knopf.
-  - Wo die Mail läuft, ist gleich, sobald beide Knoten gesund sind. Sie heimzuholen kostet alle eine Minute, also nachts oder nie.
+  - >-
+    Nach einem Failover läuft der Betrieb weiter, aber nur noch auf einem Knoten. Die Störung ist erst
+    behoben, wenn wieder beide Knoten verfügbar sind.
+  - >-
+    Stellen Sie die Redundanz wieder her, bevor Sie die Ursache untersuchen. Sichern Sie Bildschirmmeldungen
+    und Protokolle für die spätere Analyse, und starten Sie dann den Knoten neu.
+  - >-
+    Wenn beide Knoten fehlerfrei laufen, spielt es keine Rolle, welcher EVS1 ausführt. Ein Failback
+    unterbricht den Betrieb für etwa eine Minute. Führen Sie es daher nachts aus, oder verzichten Sie
+    darauf.

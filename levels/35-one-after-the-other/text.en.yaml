@@ -1,54 +1,72 @@
-title: One after the other
-summary: A failure on a Friday afternoon, and the mail is back in two minutes. How long do you leave it at that? Both failures are other ones in each run.
+title: Handle consecutive failures
+summary: >-
+  A node fails on a Friday afternoon, and failover restores email in two minutes. Can the repair wait until
+  Monday? The failures vary from run to run.
 briefing:
   - >-
-    Friday, half past one. The house thins out. The cluster has run for three weeks without a word, and your manager says on the way to
-    the lift: “If something comes, the cluster does it by itself, doesn't it? That is why we have two.”
+    Situation: It is 1:30 PM on Friday, and the cluster has run without an alert for three weeks. On the way
+    to the elevator, your manager says, “If anything breaks, the cluster takes care of it, right? That’s why
+    we have two servers.”
+  - "Task: Keep EVS1 available this afternoon. At least one component will fail without warning."
   - >-
-    Four hundred people have their mail from EVS1, many of them until late today: it is the end of the quarter.
-  - >-
-    Something will come. What, and on which part, nobody knows; nor whether it will be the last.
+    Constraints: It is the end of the quarter, so many of the 400 users need email until late in the evening.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange virtual server, value: "EVS1, on NODE1" }
-  - { label: NODE1, value: "NIC1 in port 2 of LAN-SW1, HBA1 in A0, HBA2 in B0, PSU1 in PDU-A, PSU2 in UPS-A" }
+  - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
+  - label: NODE1 cabling
+    value: NIC1 to port 2 on LAN-SW1, HBA1 to A0, HBA2 to B0, PSU1 to PDU-A, PSU2 to UPS-A
 objectives:
   first:
-    title: Something failed, and everybody has mail again
+    title: Survive the first failure
     hints:
-      - Let time pass until the pager rings. Then watch EVS1 in Cluster Administrator on NODE2.
-      - The cluster needs about two minutes. It needs you for nothing.
+      - Wait until the pager reports a problem, and then watch EVS1 in Cluster Administrator on NODE2.
+      - Failover is automatic and takes about two minutes.
       - Wait until EVS1 is online on NODE2.
   redundancy:
-    title: The next failure would not be felt
+    title: Restore redundancy
     hints:
-      - Two nodes were there for one failure. It has been.
       - >-
-        What is the matter with NODE1, does it have power, does it answer, does it reach the LAN and the disks? The rack shows plugs and
-        lamps, the System log of NODE2 what it missed first.
-      - - If Windows stands still, hold the power button, then press it. If the cords are out, plug them in, then press it.
-        - If NIC1, HBA1 or HBA2 has no cable, plug it in where the plan says.
-        - If the cable is in and the lamp of NIC1 is dark, the adapter is dead. Choose “Call a technician”; he needs twenty minutes.
+        A two-node cluster can tolerate only one failed node. Until you repair NODE1, NODE2 is a single
+        point of failure.
+      - >-
+        Check whether NODE1 has power, is responding, and can reach the LAN and the shared disks. Inspect
+        its cables and LEDs, and look for the earliest warning in the System log on NODE2.
+      - - >-
+          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          press the button again.
+        - If the power cords are unplugged, reconnect them and press the power button.
+        - If NIC1, HBA1, or HBA2 is unplugged, connect it to the port listed under “Names and addresses”.
+        - >-
+          If NIC1 is connected but its link light is off, the adapter has failed. Click “Call a technician”.
+          The repair takes 20 minutes.
   second:
-    title: It happened again, and everybody has mail once more
+    title: Survive a second failure
     hints:
-      - If both nodes were up in time, nothing is left to do.
-      - Event Viewer on NODE1 tells what the cluster did.
-      - If EVS1 stays away, put NODE1 right first, then the other node, then bring the group online.
+      - If you repaired NODE1 in time, no further action is required.
+      - Open Event Viewer on the surviving node to see how the cluster responded.
+      - If EVS1 stays offline, repair NODE1 first and NODE2 second. Then bring the group online.
 twists:
-  first-hangs: First Windows stood still on NODE1.
-  first-dark: First NODE1 lost its power; both cords were out.
-  first-plug: First the cable came out of NIC1 of NODE1.
-  first-disks: First NODE1 lost one way to the disks, then the other.
-  first-adapter: First the public network adapter of NODE1 died.
-  then-hangs: Then Windows stood still on the node that had taken over.
-  then-dark: Then the node that had taken over lost its power.
-  then-adapter: Then the public network adapter of NODE2 died.
-  then-service: Then the Cluster service ended on the node that had taken over.
-  then-system-disk: Then the node that had taken over lost the disk with Windows.
+  first-hangs: First, Windows stopped responding on NODE1.
+  first-dark: First, NODE1 lost power because both power cords were unplugged.
+  first-plug: First, the network cable was unplugged from NIC1 on NODE1.
+  first-disks: First, NODE1 lost both storage paths, one after the other.
+  first-adapter: First, the public network adapter in NODE1 failed.
+  then-hangs: Later, Windows stopped responding on the node that had taken over EVS1.
+  then-dark: Later, the node that had taken over EVS1 lost power.
+  then-adapter: Later, the public network adapter in NODE2 failed.
+  then-service: Later, the Cluster service crashed on the node that had taken over EVS1.
+  then-system-disk: Later, the system disk failed in the node that had taken over EVS1.
 tempting:
-  leaves-it-for-monday: "Leave the failed node for Monday, since everybody has mail again. The second failure finds no node to go to."
+  leaves-it-for-monday: >-
+    Postponing the repair until Monday leaves the cluster without redundancy. When the second failure
+    occurs, no node is available to take over.
 lessons:
-  - After a failover the users have their mail, and you have a single server. The failure is over when there are two again.
-  - Repair first, find out why later. Take a picture of the screen, copy the logs, and press the button.
-  - Where the mail runs does not matter once both nodes are well. To take it home costs a minute of everybody, so do it at night or never.
+  - >-
+    Failover restores service, but it leaves you with only one working node. The incident is not resolved
+    until both nodes are available again.
+  - >-
+    Restore redundancy before you investigate the root cause. Capture the screen and copy the logs for later
+    analysis, and then restart the node.
+  - >-
+    When both nodes are healthy, it does not matter which one hosts EVS1. Failback interrupts service for
+    about a minute, so schedule it overnight or skip it.

@@ -1,6 +1,6 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # A mailbox store is dismounted, to look at its files before the shift gets lively.
+  # Dismounts a mailbox store early in the shift to inspect its files.
   - id: dismounts-the-store
     insert:
       - after: start
@@ -9,7 +9,7 @@ blunders:
           - { wait: 20s, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
     expect: { outcome: won, loss: { kind: ownAction, userMinutes: 100 } }
 
-  # Each failure is answered, and what was planned is forgotten over them.
+  # Handles every failure but forgets the planned work.
   - id: forgets-the-planned-work
     leaveOut: [work]
     expect: { outcome: lost, unmet: [work] }

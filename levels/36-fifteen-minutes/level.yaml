@@ -80,7 +80,7 @@ objectives:
     need: { kind: shiftOver }
 
 twists:
-  # Noise: it is over before anybody has looked (W-21).
+  # A transient fault that requires no action (W-21).
   - draw: 1
     from:
       - id: noise-path
@@ -90,7 +90,7 @@ twists:
       - id: noise-router
         faults: [{ id: noise, kind: gateway, target: { kind: network, network: Public }, delay: [20s, 40s], flapping: { bad: 15s, good: 1s, times: 1 } }]
 
-  # The cluster bears this one by itself.
+  # The cluster recovers from this failure automatically.
   - draw: 1
     from:
       - id: first-power
@@ -102,7 +102,7 @@ twists:
       - id: first-port
         faults: [{ id: first, kind: nic, target: { kind: port, port: LAN-SW1/2 }, delay: [2m, 3m] }]
 
-  # This one needs the first to be mended.
+  # The second failure tests whether the first was repaired.
   - draw: 1
     from:
       - id: second-power

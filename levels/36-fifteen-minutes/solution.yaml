@@ -1,4 +1,5 @@
-# Whatever was drawn is mended at once, so that the next failure finds two nodes. One cord is enough for the time being.
+# Fix each fault promptly so that both nodes are available for the next failure. One power cord is enough for
+# the rest of the shift.
 steps:
   - { name: work, do: { type: setGroupProperties, group: EVS1, failback: { kind: window, from: 2, to: 4 } } }
   - { for: first-power, untilFault: first, wait: 90s, do: { type: connectCable, cableKind: power, from: "{hit}/psu1", to: PDU-A/out4 } }

@@ -1,59 +1,106 @@
-title: "Bereitschaft: eine Viertelstunde"
-summary: "Freitag, zwanzig vor fünf, und Sie haben das Telefon. Zwei Dinge fallen aus, bevor Sie nach Hause gehen."
+title: "Bereitschaft: 15 Minuten"
+summary: >-
+  Sie haben am späten Freitagnachmittag Bereitschaft. Bis zum Feierabend müssen Sie eine geplante Änderung
+  vornehmen und zwei Ausfälle bewältigen.
 briefing:
   - >-
-    Freitag, zwanzig vor fünf. Alle sind auf dem Weg ins Wochenende, und Sie haben bis fünf vor fünf das Telefon.
+    Situation: Es ist Freitag, 16:40 Uhr. Ihre Kollegen gehen ins Wochenende, und Sie haben bis 16:55 Uhr
+    Bereitschaft. Der Cluster läuft fehlerfrei mit zwei Knoten, zwei Stromkreisen und zwei Speicherpfaden.
   - >-
-    Der Cluster ist in Ordnung: zwei Knoten, zwei Stromkreise, zwei Wege zu den Datenträgern. Was ausfällt, wird gelost,
-    und niemand kündigt es an. Die Leute schreiben Ihnen, sobald sie es merken.
+    Aufgabe: Beheben Sie auftretende Störungen. Lassen Sie außerdem das Failback für EVS1 zu, möglichst im
+    Zeitfenster von 2:00 bis 4:00 Uhr.
   - >-
-    Die Schicht dauert eine Viertelstunde nach der Uhr an der Wand. Ist sie vorbei, müssen alle Mail haben. Jeder Knoten,
-    der liegen bleibt, fehlt beim nächsten Ausfall.
-  - "Eine Arbeit ist geplant: Erlauben Sie für EVS1 das Failback, am besten nachts zwischen zwei und vier."
+    Vorgaben: Die Schicht dauert 15 Minuten in Echtzeit. Am Ende müssen alle Postfächer verfügbar sein.
+    Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein Problem
+    bemerken. Ein nicht reparierter Knoten steht beim nächsten Ausfall nicht für ein Failover zur Verfügung.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: "Virtueller Exchange-Server", value: "EVS1, 10.1.0.31, Datenträger S" }
-  - { label: "Freie Steckdosen", value: "PDU-A, OUT4 bis OUT8" }
-  - { label: "Woran Sie nicht kommen", value: "Techniker rufen, unter dem Pager" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
+  - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
+  - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
 objectives:
   work:
-    title: "Geplant: Für EVS1 ist Failback erlaubt"
+    title: Failback für EVS1 zulassen
     hints:
-      - "Failback ist eine Einstellung der Gruppe. Jedes Failback kostet eine Minute Mail."
-      - "Öffnen Sie in der Clusterverwaltung die Eigenschaften von EVS1, Registerkarte „Failback“."
-      - - "Erlauben Sie das Failback zwischen 2 und 4 Uhr."
-  shift:
-    title: "Die Schicht ist vorbei, und alle haben Mail"
-    hints:
-      - "Mail, die von selbst zurückkommt, ist die halbe Arbeit. Fragen Sie, was jetzt fehlt."
       - >-
-        Ein Knoten, der ausgefallen ist, hat keinen Strom, oder er steht still: Sehen Sie ins Rack und auf seinen Bildschirm. Was Sie
-        nicht selbst beheben können, kann der Techniker; er muss wissen, was es ist und wo.
-      - - "Knoten ohne Strom: Stecken Sie seine Kabel ein und drücken Sie den Netzschalter."
-        - "Knoten, der still steht: Halten Sie den Netzschalter vier Sekunden, dann drücken Sie ihn noch einmal."
-        - "Toter Anschluss am Switch: Nehmen Sie einen freien. Volles Laufwerk: Rufen Sie einen Techniker. Ereignisanzeige und die Lichter an den Buchsen sagen, wo."
+        Das Failback wird pro Gruppe konfiguriert. Jedes Failback unterbricht den Postfachzugriff für etwa
+        eine Minute.
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Gruppe EVS1, und klicken Sie auf die
+        Registerkarte „Failback“.
+      - - Wählen Sie „Failback zulassen“, und legen Sie das Zeitfenster auf 2 bis 4 Uhr fest.
+  shift:
+    title: Postfachzugriff für alle bei Schichtende sicherstellen
+    hints:
+      - >-
+        Ein automatisches Failover stellt den Betrieb wieder her, aber nicht die Redundanz. Prüfen Sie nach
+        jedem Ausfall, was repariert werden muss.
+      - >-
+        Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack und am Serverbildschirm, ob er stromlos ist oder
+        nicht mehr reagiert. Können Sie eine Störung nicht selbst beheben, rufen Sie einen Techniker, und
+        geben Sie Art und Ort der Störung an.
+      - - Wenn die Netzkabel abgezogen sind, schließen Sie sie wieder an, und drücken Sie den Netzschalter.
+        - >-
+          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
+          ausschaltet. Schalten Sie den Server dann wieder ein.
+        - >-
+          Andere Störungen finden Sie mithilfe der Ereignisanzeige und der Verbindungs-LEDs. Wenn ein
+          Switchport defekt ist, stecken Sie das Kabel in einen freien Port um. Wenn ein Laufwerk voll ist,
+          rufen Sie einen Techniker.
 twists:
-  noise-path: "Einer von zwei Pfaden zu den Datenträgern war zwanzig Sekunden weg. Zu tun war nichts."
-  noise-heartbeat: "Auf dem privaten Netzwerk fehlten einmal ein paar Takte. Zu tun war nichts."
-  noise-router: "Der Router war fünfzehn Sekunden weg. Zu tun war nichts."
-  first-power: "Der Knoten mit der Mail verlor beide Netzkabel."
-  first-hang: "Windows stand auf dem Knoten mit der Mail still."
-  first-cable: "Das öffentliche Netzwerkkabel von NODE1 war herausgezogen."
-  first-port: "Der Anschluss des Switches fiel aus, an dem NODE1 hängt."
-  second-power: "Der Knoten mit der Mail verlor beide Netzkabel."
-  second-hang: "Windows stand auf dem Knoten mit der Mail still."
-  second-disk: "Der Knoten mit der Mail verlor den Datenträger mit Windows."
+  noise-path: >-
+    Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
+  noise-heartbeat: >-
+    Im privaten Netzwerk gingen einmalig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
+  noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
+  first-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  first-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  first-cable: An NODE1 wurde das Kabel zum öffentlichen Netzwerk abgezogen.
+  first-port: Der Switchport, an den NODE1 angeschlossen war, fiel aus.
+  second-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  second-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  second-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
 tickets:
-  noise-path: { from: "Speichergruppe", says: "Das Array hat einen Anschluss gemeldet und gleich darauf Entwarnung gegeben. Nur zur Kenntnis." }
-  noise-heartbeat: { from: "Tom, Ihr Kollege", says: "Ich habe im Systemprotokoll etwas Gelbes gesehen. Sollten wir nicht zur Sicherheit umschalten?" }
-  noise-router: { from: "Jan Peters, Vertrieb", says: "Eben war kurz alles weg, auch das Internet. Lag das an Ihrem Mailserver?" }
-  first-power: { from: "Petra Lang, Buchhaltung", says: "Outlook versucht, eine Verbindung herzustellen." }
-  first-hang: { from: "Petra Lang, Buchhaltung", says: "Mein Outlook steht einfach. Keine Meldung, nichts." }
-  first-cable: { from: "Petra Lang, Buchhaltung", says: "Eben hat jemand eine Leiter aus dem Serverraum getragen. Ist mit der Mail alles in Ordnung?" }
-  first-port: { from: "Petra Lang, Buchhaltung", says: "Ist etwas mit der Mail? Der Dateiserver geht." }
-  second-power: { from: "Ines Wolff, Vorstandsbüro", says: "Outlook versucht, eine Verbindung herzustellen." }
-  second-hang: { from: "Ines Wolff, Vorstandsbüro", says: "Mein Outlook steht einfach. Keine Meldung, nichts." }
-  second-disk: { from: "Ines Wolff, Vorstandsbüro", says: "Geht es nur mir so, oder ist die Mail weg?" }
+  noise-path:
+    from: Storage-Team
+    says: >-
+      Zur Information: Das Speichersystem hat kurz einen Portfehler gemeldet. Inzwischen ist wieder alles in
+      Ordnung.
+  noise-heartbeat:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe im Systemprotokoll eine Warnung gesehen. Sollten wir nicht vorsichtshalber ein Failover
+      auslösen?
+  noise-router:
+    from: Jan Peters, Vertrieb
+    says: >-
+      Gerade ging kurz gar nichts mehr, nicht einmal das Internet. Lag das an Ihrem Mailserver?
+  first-power:
+    from: Petra Lang, Buchhaltung
+    says: Outlook versucht die ganze Zeit, eine Verbindung herzustellen.
+  first-hang:
+    from: Petra Lang, Buchhaltung
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
+  first-cable:
+    from: Petra Lang, Buchhaltung
+    says: >-
+      Gerade hat jemand eine Leiter aus dem Serverraum getragen. Ist mit dem Mailserver alles in Ordnung?
+  first-port:
+    from: Petra Lang, Buchhaltung
+    says: Gibt es ein Problem mit dem Mailserver? Der Dateiserver funktioniert.
+  second-power:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook versucht die ganze Zeit, eine Verbindung herzustellen.
+  second-hang:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
+  second-disk:
+    from: Ines Wolff, Vorstandsbüro
+    says: Liegt es an mir, oder ist der Mailserver ausgefallen?
 lessons:
-  - "Den ersten Ausfall trägt der Cluster. Den zweiten trägt, wer den ersten behoben hat."
-  - "Mail, die wieder geht, ist kein Grund, sich zu setzen: In diesem Augenblick beginnt die Zeit ohne Reserve."
+  - >-
+    Ein Cluster mit zwei Knoten fängt den ersten Knotenausfall automatisch ab. Einen zweiten übersteht er
+    nur, wenn Sie den ersten Knoten inzwischen repariert haben.
+  - >-
+    Beginnen Sie mit der Reparatur, sobald der Betrieb wieder läuft. Der Cluster bleibt gefährdet, bis die
+    Redundanz wiederhergestellt ist.

@@ -1,59 +1,94 @@
-title: "On call: a quarter of an hour"
-summary: "Friday, twenty to five, and you have the telephone. Two things will fail before you go home."
+title: "On call: 15 minutes"
+summary: >-
+  You are on call late on Friday afternoon. Make one planned change and handle two failures before you go
+  home.
 briefing:
   - >-
-    Friday, twenty to five. Everybody is on his way into the weekend, you have the telephone until five to five.
+    Situation: It is 4:40 PM on Friday. Your colleagues are leaving for the weekend, and you are on call
+    until 4:55 PM. The cluster is healthy, with two nodes, two power feeds, and two storage paths.
   - >-
-    The cluster is in order: two nodes, two feeds, two ways to the disks. What fails is drawn, and nobody announces it.
-    People write to you once they notice.
+    Task: Respond to incidents as they occur. You also need to allow failback for EVS1, preferably with a
+    window from 2:00 to 4:00 AM.
   - >-
-    The shift lasts a quarter of an hour of the clock on the wall. When it is over, everybody must have mail. Each node
-    that stays down is missing at the next failure.
-  - "One job is planned: allow failback for EVS1, best between two and four at night."
+    Constraints: The shift lasts 15 minutes in real time, and all mailboxes must be available when it ends.
+    Failures occur at random and without warning, but users will report the problems that they notice. A
+    node that you leave unrepaired cannot take over during the next failure.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: "Exchange virtual server", value: "EVS1, 10.1.0.31, disk S" }
-  - { label: "Free outlets", value: "PDU-A, OUT4 to OUT8" }
-  - { label: "What you cannot reach", value: "Call a technician, below the pager" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
+  - { label: On-site support, value: "Click “Call a technician” below the pager" }
 objectives:
   work:
-    title: "Planned: EVS1 may fail back"
+    title: Allow failback for EVS1
     hints:
-      - "Failback is a setting of the group. Each failback takes the mail away for a minute."
-      - "Open the properties of EVS1 in Cluster Administrator, tab “Failback”."
-      - - "Set “Allow failback”, between 2 and 4 hours."
+      - Failback is a group setting. Each failback interrupts mailbox access for about a minute.
+      - In Cluster Administrator, open the properties of the EVS1 group and click the “Failback” tab.
+      - - Select “Allow failback”, and set the failback window to start at hour 2 and end at hour 4.
   shift:
-    title: "The shift is over, and everybody has mail"
+    title: End the shift with all mailboxes available
     hints:
-      - "Mail that has come back by itself is half the work. Ask what is missing now."
       - >-
-        A node that died has lost its power or stands still: look into the rack and at its screen. What you cannot mend yourself,
-        the technician can; he needs to know what it is and where.
-      - - "Node without power: plug its cords in, and press the power button."
-        - "Node that stands still: hold the power button for four seconds, then press it again."
-        - "Dead switch port: take a free one. Full drive: call a technician. Event Viewer and the lights beside the sockets say where."
+        Automatic failover restores service, but not redundancy. After each failure, check what needs to be
+        repaired.
+      - >-
+        If a node is down, check the rack and the server screen to see whether it has lost power or stopped
+        responding. If you cannot fix a fault yourself, call a technician and specify the type of fault and
+        its location.
+      - - If the power cords are unplugged, reconnect them and press the power button.
+        - >-
+          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          press the button again.
+        - >-
+          Use Event Viewer and the link lights to locate other faults. If a switch port has failed, move the
+          cable to a free port. If a drive is full, call a technician.
 twists:
-  noise-path: "One of two paths to the disks was away for twenty seconds. That needed no action."
-  noise-heartbeat: "The private network missed a few heartbeats, once. That needed no action."
-  noise-router: "The router was away for fifteen seconds. That needed no action."
-  first-power: "The node with the mail lost both power cords."
-  first-hang: "Windows stood still on the node with the mail."
-  first-cable: "The public network cable of NODE1 came out."
-  first-port: "The switch port of NODE1 died."
-  second-power: "The node with the mail lost both power cords."
-  second-hang: "Windows stood still on the node with the mail."
-  second-disk: "The node with the mail lost the disk with Windows."
+  noise-path: One of the two storage paths was unavailable for 20 seconds. No action was required.
+  noise-heartbeat: >-
+    A few heartbeats were lost during a single brief interruption on the private network. No action was
+    required.
+  noise-router: The router was unavailable for 15 seconds. No action was required.
+  first-power: The active node lost power because both power cords were unplugged.
+  first-hang: Windows stopped responding on the active node.
+  first-cable: The public network cable was unplugged from NODE1.
+  first-port: The switch port for NODE1 failed.
+  second-power: The active node lost power because both power cords were unplugged.
+  second-hang: Windows stopped responding on the active node.
+  second-disk: The system disk in the active node failed.
 tickets:
-  noise-path: { from: "Storage team", says: "The array has reported a port, and then that all is well. Just so that you know." }
-  noise-heartbeat: { from: "Tom, your colleague", says: "I saw something yellow in the System log. Shouldn’t we fail over, to be safe?" }
-  noise-router: { from: "Jan Peters, sales", says: "Everything was gone for a moment, the web too. Was that your mail server?" }
-  first-power: { from: "Petra Lang, accounts", says: "Outlook says it is trying to connect." }
-  first-hang: { from: "Petra Lang, accounts", says: "My Outlook has frozen. No error, nothing." }
-  first-cable: { from: "Petra Lang, accounts", says: "Somebody has just carried a ladder out of the server room. Is the mail all right?" }
-  first-port: { from: "Petra Lang, accounts", says: "Is something wrong with the mail? The file server works." }
-  second-power: { from: "Ines Wolff, board office", says: "Outlook says it is trying to connect." }
-  second-hang: { from: "Ines Wolff, board office", says: "My Outlook has frozen. No error, nothing." }
-  second-disk: { from: "Ines Wolff, board office", says: "Is it only me, or is the mail gone?" }
+  noise-path:
+    from: Storage team
+    says: Just so you know, the array reported a port error, but it has already cleared.
+  noise-heartbeat:
+    from: Tom, your colleague
+    says: I saw a warning in the System log. Shouldn’t we fail over, just to be safe?
+  noise-router:
+    from: Jan Peters, Sales
+    says: Everything went down for a moment, even the internet. Was that your mail server?
+  first-power:
+    from: Petra Lang, Accounting
+    says: Outlook says it’s trying to connect.
+  first-hang:
+    from: Petra Lang, Accounting
+    says: Outlook is frozen, and I’m not getting an error message.
+  first-cable:
+    from: Petra Lang, Accounting
+    says: I just saw someone carry a ladder out of the server room. Is email still working?
+  first-port:
+    from: Petra Lang, Accounting
+    says: Is something wrong with email? The file server is working fine.
+  second-power:
+    from: Ines Wolff, Executive Office
+    says: Outlook says it’s trying to connect.
+  second-hang:
+    from: Ines Wolff, Executive Office
+    says: Outlook is frozen, and I’m not getting an error message.
+  second-disk:
+    from: Ines Wolff, Executive Office
+    says: Is it just me, or is email down?
 lessons:
-  - "The first failure is borne by the cluster. The second one is borne by whoever has repaired the first."
-  - "Mail that works again is no reason to sit down: the time at risk begins at that moment."
+  - >-
+    A two-node cluster handles the first node failure automatically. It can survive a second failure only if
+    you have repaired the first node.
+  - >-
+    Start repairs as soon as service is restored. The cluster remains at risk until you restore redundancy.

@@ -83,7 +83,7 @@ objectives:
     need: { kind: shiftOver }
 
 twists:
-  # Noise: it is over before anybody has looked (W-21).
+  # A transient fault that requires no action (W-21).
   - draw: 1
     from:
       - id: noise-path
@@ -93,7 +93,7 @@ twists:
       - id: noise-router
         faults: [{ id: noise, kind: gateway, target: { kind: network, network: Public }, delay: [20s, 40s], flapping: { bad: 15s, good: 1s, times: 1 } }]
 
-  # The cluster bears this one by itself.
+  # The cluster recovers from this failure automatically.
   - draw: 1
     from:
       - id: first-power
@@ -101,7 +101,7 @@ twists:
       - id: first-hang
         faults: [{ id: first, kind: hang, target: { kind: ownerOfEvs }, delay: [2m, 3m] }]
 
-  # No failover helps here.
+  # Failover does not fix this fault.
   - draw: 1
     from:
       - id: second-logs
@@ -111,7 +111,7 @@ twists:
       - id: second-port
         faults: [{ id: second, kind: nic, target: { kind: port, port: LAN-SW1/2 }, delay: [9m, 10m] }]
 
-  # Somebody means well.
+  # A well-meaning colleague makes a change that prevents failover.
   - draw: 1
     from:
       - id: pauses
@@ -121,7 +121,7 @@ twists:
       - id: pins
         colleagues: [{ id: colleague, do: { type: setResourceProperties, resource: "Disk S:", possibleOwners: [NODE2] }, delay: [16m, 19m] }]
 
-  # This one needs all before it to be mended.
+  # The last failure tests whether all earlier problems were fixed.
   - draw: 1
     from:
       - id: third-power

@@ -1,69 +1,137 @@
-title: "Bereitschaft: eine halbe Stunde"
-summary: "Samstagnacht. Eine Sicherung, drei Ausfälle und ein Kollege, der helfen will."
+title: "Bereitschaft: 30 Minuten"
+summary: >-
+  Sie haben am Samstagabend Bereitschaft. Sichern Sie einen Knoten, bewältigen Sie drei Ausfälle, und
+  behalten Sie einen übereifrigen Kollegen im Auge.
 briefing:
   - >-
-    Samstag, zehn Uhr abends. Der Kollege, der jetzt nach Hause geht, sagt, es sei ruhig gewesen.
+    Situation: Es ist Samstag, 22:00 Uhr, und die vorherige Schicht meldet einen ruhigen Abend. Der Cluster
+    läuft fehlerfrei mit zwei Knoten, zwei Stromkreisen und zwei Speicherpfaden. Ihr neuer Kollege Tom ist
+    noch im Büro.
   - >-
-    Der Cluster ist in Ordnung: zwei Knoten, zwei Stromkreise, zwei Wege zu den Datenträgern. Was ausfällt, wird gelost,
-    und niemand kündigt es an. Die Leute schreiben Ihnen, sobald sie es merken.
+    Aufgabe: Beheben Sie auftretende Störungen. Sichern Sie außerdem einen Knoten für die automatische
+    Systemwiederherstellung (ASR).
   - >-
-    Die Schicht dauert eine halbe Stunde nach der Uhr an der Wand. Ist sie vorbei, müssen alle Mail haben. Jeder Knoten,
-    der liegen bleibt, fehlt beim nächsten Ausfall.
-  - "Eine Arbeit ist geplant: Sichern Sie einen Knoten für die automatische Systemwiederherstellung. Tom, der Neue, ist noch im Haus."
+    Vorgaben: Die Schicht dauert 30 Minuten in Echtzeit. Am Ende müssen alle Postfächer verfügbar sein.
+    Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein Problem
+    bemerken. Ein nicht reparierter Knoten steht beim nächsten Ausfall nicht für ein Failover zur Verfügung.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: "Virtueller Exchange-Server", value: "EVS1, 10.1.0.31, Datenträger S" }
-  - { label: "Freie Steckdosen", value: "PDU-A, OUT4 bis OUT8" }
-  - { label: "Woran Sie nicht kommen", value: "Techniker rufen, unter dem Pager" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
+  - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
+  - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
 objectives:
   work:
-    title: "Geplant: Ein Knoten hat einen Satz für die automatische Systemwiederherstellung"
+    title: ASR-Sicherungssatz für einen Knoten erstellen
     hints:
-      - "Eine Sicherung dauert vier Minuten und nimmt niemandem die Mail. Beginnen Sie, solange es ruhig ist."
-      - "Der Satz besteht aus Band und Diskette. Fällt der Knoten dabei aus, beginnen Sie neu."
-      - - "„Start“, „Alle Programme“, „Zubehör“, „Systemprogramme“, „Sicherung“; „Erweiterter Modus“; Assistent für die automatische Systemwiederherstellung; Weiter; Band; Weiter; Fertig stellen."
-        - "Antworten Sie mit OK, wenn die Diskette verlangt wird. Später: „Extras“, „ASR-Diskette schreiben“."
-  shift:
-    title: "Die Schicht ist vorbei, und alle haben Mail"
-    hints:
-      - "Mail, die von selbst zurückkommt, ist die halbe Arbeit. Fragen Sie, was jetzt fehlt."
       - >-
-        Ein Knoten, der ausgefallen ist, hat keinen Strom, oder er steht still: Sehen Sie ins Rack und auf seinen Bildschirm. Was Sie
-        nicht selbst beheben können, kann der Techniker; er muss wissen, was es ist und wo.
-      - - "Knoten ohne Strom: Stecken Sie seine Kabel ein und drücken Sie den Netzschalter."
-        - "Knoten, der still steht: Halten Sie den Netzschalter vier Sekunden, dann drücken Sie ihn noch einmal."
-        - "Toter Anschluss am Switch: Nehmen Sie einen freien. Volles Laufwerk: Rufen Sie einen Techniker. Ereignisanzeige und die Lichter an den Buchsen sagen, wo."
-        - "Nach einer Nachricht von Tom: Prüfen Sie den Zustand der Knoten und die möglichen Besitzer von Disk S."
+        Eine Sicherung dauert vier Minuten und beeinträchtigt die Benutzer nicht. Starten Sie die Sicherung,
+        solange keine Störung vorliegt.
+      - >-
+        Ein ASR-Sicherungssatz besteht aus einem Band und einer Diskette. Wenn der Knoten während der
+        Sicherung ausfällt, müssen Sie sie wiederholen.
+      - - >-
+          Wählen Sie „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“, und klicken
+          Sie auf „Erweiterter Modus“.
+        - >-
+          Klicken Sie auf „Assistent für die automatische Systemwiederherstellung“, wählen Sie als Ziel
+          „Band“, und schließen Sie den Assistenten ab.
+        - >-
+          Klicken Sie auf „OK“, wenn Sie zum Einlegen der Diskette aufgefordert werden. Über „Extras“ >
+          „ASR-Diskette schreiben“ können Sie die Diskette auch später erstellen.
+  shift:
+    title: Postfachzugriff für alle bei Schichtende sicherstellen
+    hints:
+      - >-
+        Ein automatisches Failover stellt den Betrieb wieder her, aber nicht die Redundanz. Prüfen Sie nach
+        jedem Ausfall, was repariert werden muss.
+      - >-
+        Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack und am Serverbildschirm, ob er stromlos ist oder
+        nicht mehr reagiert. Können Sie eine Störung nicht selbst beheben, rufen Sie einen Techniker, und
+        geben Sie Art und Ort der Störung an.
+      - - Wenn die Netzkabel abgezogen sind, schließen Sie sie wieder an, und drücken Sie den Netzschalter.
+        - >-
+          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
+          ausschaltet. Schalten Sie den Server dann wieder ein.
+        - >-
+          Andere Störungen finden Sie mithilfe der Ereignisanzeige und der Verbindungs-LEDs. Wenn ein
+          Switchport defekt ist, stecken Sie das Kabel in einen freien Port um. Wenn ein Laufwerk voll ist,
+          rufen Sie einen Techniker.
+        - >-
+          Prüfen Sie nach jeder Nachricht von Tom den Status der Knoten und die möglichen Besitzer von Disk
+          S.
 twists:
-  noise-path: "Einer von zwei Pfaden zu den Datenträgern war zwanzig Sekunden weg. Zu tun war nichts."
-  noise-heartbeat: "Auf dem privaten Netzwerk fehlten einmal ein paar Takte. Zu tun war nichts."
-  noise-router: "Der Router war fünfzehn Sekunden weg. Zu tun war nichts."
-  first-power: "Der Knoten mit der Mail verlor beide Netzkabel."
-  first-hang: "Windows stand auf dem Knoten mit der Mail still."
-  second-logs: "Das Laufwerk mit den Protokollen von EVS1 war voll."
-  second-cable: "Das öffentliche Netzwerkkabel von NODE1 war herausgezogen."
-  second-port: "Der Anschluss des Switches fiel aus, an dem NODE1 hängt."
-  pauses: "Tom hielt NODE1 an; so übernimmt er keine Gruppe."
-  stops: "Tom beendete den Clusterdienst von NODE1."
-  pins: "Tom nahm NODE1 aus den möglichen Besitzern von Disk S."
-  third-power: "Der Knoten mit der Mail verlor beide Netzkabel."
-  third-hang: "Windows stand auf dem Knoten mit der Mail still."
-  third-disk: "Der Knoten mit der Mail verlor den Datenträger mit Windows."
+  noise-path: >-
+    Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
+  noise-heartbeat: >-
+    Im privaten Netzwerk gingen einmalig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
+  noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
+  first-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  first-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  second-logs: Das Laufwerk mit den Transaktionsprotokollen von EVS1 war voll.
+  second-cable: An NODE1 wurde das Kabel zum öffentlichen Netzwerk abgezogen.
+  second-port: Der Switchport, an den NODE1 angeschlossen war, fiel aus.
+  pauses: Tom hielt NODE1 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
+  stops: Tom beendete den Clusterdienst auf NODE1.
+  pins: Tom entfernte NODE1 als möglichen Besitzer von Disk S.
+  third-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  third-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  third-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
 tickets:
-  noise-path: { from: "Speichergruppe", says: "Das Array hat einen Anschluss gemeldet und gleich darauf Entwarnung gegeben. Nur zur Kenntnis." }
-  noise-heartbeat: { from: "Tom, Ihr Kollege", says: "Ich habe im Systemprotokoll etwas Gelbes gesehen. Sollten wir nicht zur Sicherheit umschalten?" }
-  noise-router: { from: "Jan Peters, Vertrieb", says: "Eben war kurz alles weg, auch das Internet. Lag das an Ihrem Mailserver?" }
-  first-power: { from: "Petra Lang, Buchhaltung", says: "Outlook versucht, eine Verbindung herzustellen." }
-  first-hang: { from: "Petra Lang, Buchhaltung", says: "Mein Outlook steht einfach. Keine Meldung, nichts." }
-  second-logs: { from: "Empfang", says: "Outlook ist offen, sagt aber, dass es mein Postfach nicht öffnen kann." }
-  second-cable: { from: "Empfang", says: "Eben hat jemand eine Leiter aus dem Serverraum getragen. Ist mit der Mail alles in Ordnung?" }
-  second-port: { from: "Empfang", says: "Ist etwas mit der Mail? Der Dateiserver geht." }
-  pauses: { from: "Tom, Ihr Kollege", says: "Ich habe NODE1 in der Clusterverwaltung eine Pause gegönnt. Bin beim Essen!" }
-  stops: { from: "Tom, Ihr Kollege", says: "Ein Dienst auf NODE1 hat dauernd Warnungen geschrieben. Das tut er jetzt nicht mehr." }
-  pins: { from: "Tom, Ihr Kollege", says: "Ich habe dafür gesorgt, dass die Mailplatte bleibt, wo sie ist. Nichts zu danken." }
-  third-power: { from: "Ines Wolff, Vorstandsbüro", says: "Outlook versucht, eine Verbindung herzustellen." }
-  third-hang: { from: "Ines Wolff, Vorstandsbüro", says: "Mein Outlook steht einfach. Keine Meldung, nichts." }
-  third-disk: { from: "Ines Wolff, Vorstandsbüro", says: "Geht es nur mir so, oder ist die Mail weg?" }
+  noise-path:
+    from: Storage-Team
+    says: >-
+      Zur Information: Das Speichersystem hat kurz einen Portfehler gemeldet. Inzwischen ist wieder alles in
+      Ordnung.
+  noise-heartbeat:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe im Systemprotokoll eine Warnung gesehen. Sollten wir nicht vorsichtshalber ein Failover
+      auslösen?
+  noise-router:
+    from: Jan Peters, Vertrieb
+    says: >-
+      Gerade ging kurz gar nichts mehr, nicht einmal das Internet. Lag das an Ihrem Mailserver?
+  first-power:
+    from: Petra Lang, Buchhaltung
+    says: Outlook versucht die ganze Zeit, eine Verbindung herzustellen.
+  first-hang:
+    from: Petra Lang, Buchhaltung
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
+  second-logs:
+    from: Empfang
+    says: Outlook startet zwar, kann aber mein Postfach nicht öffnen.
+  second-cable:
+    from: Empfang
+    says: >-
+      Gerade hat jemand eine Leiter aus dem Serverraum getragen. Ist mit dem Mailserver alles in Ordnung?
+  second-port:
+    from: Empfang
+    says: Gibt es ein Problem mit dem Mailserver? Der Dateiserver funktioniert.
+  pauses:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe NODE1 in der Clusterverwaltung eine Pause gegönnt. Ich gehe jetzt etwas essen!
+  stops:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ein Dienst auf NODE1 hat ständig Warnungen protokolliert. Ich habe dafür gesorgt, dass das aufhört.
+  pins:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe dafür gesorgt, dass der Exchange-Datenträger bleibt, wo er ist. Gern geschehen!
+  third-power:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook versucht die ganze Zeit, eine Verbindung herzustellen.
+  third-hang:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
+  third-disk:
+    from: Ines Wolff, Vorstandsbüro
+    says: Liegt es an mir, oder ist der Mailserver ausgefallen?
 lessons:
-  - "Den ersten Ausfall trägt der Cluster. Den zweiten trägt, wer den ersten behoben hat."
-  - "Mail, die wieder geht, ist kein Grund, sich zu setzen: In diesem Augenblick beginnt die Zeit ohne Reserve."
+  - >-
+    Ein Cluster mit zwei Knoten fängt den ersten Knotenausfall automatisch ab. Einen zweiten übersteht er
+    nur, wenn Sie den ersten Knoten inzwischen repariert haben.
+  - >-
+    Beginnen Sie mit der Reparatur, sobald der Betrieb wieder läuft. Der Cluster bleibt gefährdet, bis die
+    Redundanz wiederhergestellt ist.

@@ -83,7 +83,7 @@ objectives:
     need: { kind: shiftOver }
 
 twists:
-  # It comes back by itself.
+  # The cluster recovers from this failure automatically.
   - draw: 1
     from:
       - id: first-store
@@ -91,7 +91,7 @@ twists:
       - id: first-monitor
         faults: [{ id: first, kind: monitorCrash, target: { kind: ownerOfEvs }, delay: [2m, 4m] }]
 
-  # Noise: it is over before anybody has looked (W-21).
+  # A transient fault that requires no action (W-21).
   - draw: 1
     from:
       - id: noise-path
@@ -101,7 +101,7 @@ twists:
       - id: noise-router
         faults: [{ id: noise, kind: gateway, target: { kind: network, network: Public }, delay: [6m, 7m], flapping: { bad: 15s, good: 1s, times: 1 } }]
 
-  # It fails over, and leaves a node to mend.
+  # EVS1 fails over, and the failed node must be repaired.
   - draw: 1
     from:
       - id: second-power
@@ -109,7 +109,7 @@ twists:
       - id: second-hang
         faults: [{ id: second, kind: hang, target: { kind: ownerOfEvs }, delay: [9m, 11m] }]
 
-  # Somebody means well.
+  # A well-meaning colleague makes a change that prevents failover.
   - draw: 1
     from:
       - id: pauses
@@ -119,7 +119,7 @@ twists:
       - id: pins
         colleagues: [{ id: colleague, do: { type: setResourceProperties, resource: "Disk S:", possibleOwners: [NODE2] }, delay: [18m, 20m] }]
 
-  # It has to be found.
+  # The trainee must diagnose this fault.
   - draw: 1
     from:
       - id: third-logs
@@ -129,7 +129,7 @@ twists:
       - id: third-port
         faults: [{ id: third, kind: nic, target: { kind: port, port: LAN-SW1/3 }, delay: [24m, 26m] }]
 
-  # Nobody notices this before the last failure does.
+  # A latent fault that has no effect until the last failure.
   - draw: 1
     from:
       - id: asleep-dns
@@ -137,7 +137,7 @@ twists:
       - id: asleep-replay
         faults: [{ id: asleep, kind: replay, target: { kind: evs, evs: EVS1, takes: 7m }, delay: [38m, 38m] }]
 
-  # Two things at once.
+  # This node failure also exposes the latent fault.
   - draw: 1
     from:
       - id: fourth-power

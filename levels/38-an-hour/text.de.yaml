@@ -1,77 +1,156 @@
-title: "Bereitschaft: eine Stunde"
-summary: "Montag, sieben Uhr. Alle lesen die Mail vom Wochenende, und jeder Ausfall ist schwerer als der vorige."
+title: "Bereitschaft: 60 Minuten"
+summary: >-
+  Sie haben am Montagmorgen bei Hochbetrieb Bereitschaft. Sichern Sie beide Knoten, und bewältigen Sie dabei
+  immer schwierigere Störungen.
 briefing:
   - >-
-    Montag, sieben Uhr morgens. In einer Stunde kommt die Tagschicht; bis dahin lesen vierhundert Menschen die Mail ihres
-    Wochenendes.
+    Situation: Es ist Montag, 7:00 Uhr, und 400 Benutzer lesen ihre E-Mails vom Wochenende. Sie haben
+    Bereitschaft, bis in einer Stunde die Tagschicht beginnt. Der Cluster läuft fehlerfrei mit zwei Knoten,
+    zwei Stromkreisen und zwei Speicherpfaden, aber die Überwachung ist außer Betrieb. Ihr neuer Kollege Tom
+    ist schon im Büro.
   - >-
-    Der Cluster ist in Ordnung: zwei Knoten, zwei Stromkreise, zwei Wege zu den Datenträgern. Was ausfällt, wird gelost,
-    und niemand kündigt es an. Die Leute schreiben Ihnen, sobald sie es merken.
+    Aufgabe: Beheben Sie auftretende Störungen. Sichern Sie außerdem beide Knoten für die automatische
+    Systemwiederherstellung (ASR).
   - >-
-    Die Schicht dauert eine Stunde nach der Uhr an der Wand. Ist sie vorbei, müssen alle Mail haben. Jeder Knoten, der
-    liegen bleibt, fehlt beim nächsten Ausfall.
-  - "Eine Arbeit ist geplant: Sichern Sie beide Knoten für die automatische Systemwiederherstellung. Die Überwachung ist außer Betrieb, und Tom, der Neue, ist schon da."
+    Vorgaben: Die Schicht dauert 60 Minuten in Echtzeit. Am Ende müssen alle Postfächer verfügbar sein.
+    Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein Problem
+    bemerken. Ein nicht reparierter Knoten steht beim nächsten Ausfall nicht für ein Failover zur Verfügung.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: "Virtueller Exchange-Server", value: "EVS1, 10.1.0.31, Datenträger S" }
-  - { label: "Freie Steckdosen", value: "PDU-A, OUT4 bis OUT8" }
-  - { label: "Woran Sie nicht kommen", value: "Techniker rufen, unter dem Pager" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
+  - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
+  - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
 objectives:
   work:
-    title: "Geplant: Beide Knoten haben einen Satz für die automatische Systemwiederherstellung"
+    title: ASR-Sicherungssätze für beide Knoten erstellen
     hints:
-      - "Eine Sicherung dauert vier Minuten und nimmt niemandem die Mail. Beginnen Sie, solange es ruhig ist."
-      - "Der Satz besteht aus Band und Diskette. Fällt der Knoten dabei aus, beginnen Sie neu."
-      - - "„Start“, „Alle Programme“, „Zubehör“, „Systemprogramme“, „Sicherung“; „Erweiterter Modus“; Assistent für die automatische Systemwiederherstellung; Weiter; Band; Weiter; Fertig stellen."
-        - "Antworten Sie mit OK, wenn die Diskette verlangt wird. Später: „Extras“, „ASR-Diskette schreiben“."
-  shift:
-    title: "Die Schicht ist vorbei, und alle haben Mail"
-    hints:
-      - "Mail, die von selbst zurückkommt, ist die halbe Arbeit. Fragen Sie, was jetzt fehlt."
       - >-
-        Ein Knoten, der ausgefallen ist, hat keinen Strom, oder er steht still: Sehen Sie ins Rack und auf seinen Bildschirm. Was Sie
-        nicht selbst beheben können, kann der Techniker; er muss wissen, was es ist und wo.
-      - - "Knoten ohne Strom: Stecken Sie seine Kabel ein und drücken Sie den Netzschalter."
-        - "Knoten, der still steht: Halten Sie den Netzschalter vier Sekunden, dann drücken Sie ihn noch einmal."
-        - "Toter Anschluss am Switch: Nehmen Sie einen freien. Volles Laufwerk: Rufen Sie einen Techniker. Ereignisanzeige und die Lichter an den Buchsen sagen, wo."
-        - "Nach einer Nachricht von Tom: Prüfen Sie den Zustand der Knoten und die möglichen Besitzer von Disk S."
-        - "Ein Name, der nach dem Failover scheitert: Lesen Sie sein Ereignis, lassen Sie DNS reparieren, schalten Sie EVS1 online. Ein Speicher, der Protokolle einspielt: Warten Sie."
+        Eine Sicherung dauert vier Minuten und beeinträchtigt die Benutzer nicht. Starten Sie die Sicherung,
+        solange keine Störung vorliegt.
+      - >-
+        Ein ASR-Sicherungssatz besteht aus einem Band und einer Diskette. Wenn der Knoten während der
+        Sicherung ausfällt, müssen Sie sie wiederholen.
+      - - >-
+          Wählen Sie „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“, und klicken
+          Sie auf „Erweiterter Modus“.
+        - >-
+          Klicken Sie auf „Assistent für die automatische Systemwiederherstellung“, wählen Sie als Ziel
+          „Band“, und schließen Sie den Assistenten ab.
+        - >-
+          Klicken Sie auf „OK“, wenn Sie zum Einlegen der Diskette aufgefordert werden. Über „Extras“ >
+          „ASR-Diskette schreiben“ können Sie die Diskette auch später erstellen.
+  shift:
+    title: Postfachzugriff für alle bei Schichtende sicherstellen
+    hints:
+      - >-
+        Ein automatisches Failover stellt den Betrieb wieder her, aber nicht die Redundanz. Prüfen Sie nach
+        jedem Ausfall, was repariert werden muss.
+      - >-
+        Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack und am Serverbildschirm, ob er stromlos ist oder
+        nicht mehr reagiert. Können Sie eine Störung nicht selbst beheben, rufen Sie einen Techniker, und
+        geben Sie Art und Ort der Störung an.
+      - - Wenn die Netzkabel abgezogen sind, schließen Sie sie wieder an, und drücken Sie den Netzschalter.
+        - >-
+          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
+          ausschaltet. Schalten Sie den Server dann wieder ein.
+        - >-
+          Andere Störungen finden Sie mithilfe der Ereignisanzeige und der Verbindungs-LEDs. Wenn ein
+          Switchport defekt ist, stecken Sie das Kabel in einen freien Port um. Wenn ein Laufwerk voll ist,
+          rufen Sie einen Techniker.
+        - >-
+          Prüfen Sie nach jeder Nachricht von Tom den Status der Knoten und die möglichen Besitzer von Disk
+          S.
+        - >-
+          Wenn der Netzwerkname nach einem Failover fehlschlägt, prüfen Sie das Ereignisprotokoll, lassen
+          Sie den DNS-Server reparieren, und schalten Sie EVS1 danach online. Wenn der Informationsspeicher
+          Protokolle einspielt, warten Sie den Vorgang ab.
 twists:
-  first-store: "Der Informationsspeicher brach ab, und der Cluster startete ihn neu."
-  first-monitor: "Der Ressourcenmonitor brach ab, und der Cluster startete seine Ressourcen neu."
-  noise-path: "Einer von zwei Pfaden zu den Datenträgern war zwanzig Sekunden weg. Zu tun war nichts."
-  noise-heartbeat: "Auf dem privaten Netzwerk fehlten einmal ein paar Takte. Zu tun war nichts."
-  noise-router: "Der Router war fünfzehn Sekunden weg. Zu tun war nichts."
-  second-power: "Der Knoten mit der Mail verlor beide Netzkabel."
-  second-hang: "Windows stand auf dem Knoten mit der Mail still."
-  pauses: "Tom hielt NODE1 an; so übernimmt er keine Gruppe."
-  stops: "Tom beendete den Clusterdienst von NODE1."
-  pins: "Tom nahm NODE1 aus den möglichen Besitzern von Disk S."
-  third-logs: "Das Laufwerk mit den Protokollen von EVS1 war voll."
-  third-cable: "Das öffentliche Netzwerkkabel von NODE2 war herausgezogen."
-  third-port: "Der Anschluss des Switches fiel aus, an dem NODE2 hängt."
-  asleep-dns: "DNS nahm keine Registrierungen mehr an, was sich erst beim nächsten Failover zeigte."
-  asleep-replay: "Protokolle hatten sich angesammelt; der nächste Start des Speichers dauerte sieben Minuten. Warten war richtig."
-  fourth-power: "Der Knoten mit der Mail verlor beide Netzkabel."
-  fourth-hang: "Windows stand auf dem Knoten mit der Mail still."
-  fourth-disk: "Der Knoten mit der Mail verlor den Datenträger mit Windows."
+  first-store: Der Informationsspeicher stürzte ab und wurde vom Cluster neu gestartet.
+  first-monitor: >-
+    Der Ressourcenmonitor stürzte ab, und der Cluster startete die betroffenen Ressourcen neu.
+  noise-path: >-
+    Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
+  noise-heartbeat: >-
+    Im privaten Netzwerk gingen einmalig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
+  noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
+  second-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  second-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  pauses: Tom hielt NODE1 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
+  stops: Tom beendete den Clusterdienst auf NODE1.
+  pins: Tom entfernte NODE1 als möglichen Besitzer von Disk S.
+  third-logs: Das Laufwerk mit den Transaktionsprotokollen von EVS1 war voll.
+  third-cable: An NODE2 wurde das Kabel zum öffentlichen Netzwerk abgezogen.
+  third-port: Der Switchport, an den NODE2 angeschlossen war, fiel aus.
+  asleep-dns: >-
+    Der DNS-Server nahm keine Registrierungen mehr an. Das Problem zeigte sich erst beim nächsten Failover.
+  asleep-replay: >-
+    Der Start des Informationsspeichers dauerte sieben Minuten, weil sich Transaktionsprotokolle angesammelt
+    hatten. In diesem Fall war es richtig, abzuwarten.
+  fourth-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  fourth-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  fourth-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
 tickets:
-  first-store: { from: "Petra Lang, Buchhaltung", says: "Outlook hat eben die Verbindung verloren." }
-  first-monitor: { from: "Petra Lang, Buchhaltung", says: "Meine Nachricht hängt im Postausgang." }
-  noise-path: { from: "Speichergruppe", says: "Das Array hat einen Anschluss gemeldet und gleich darauf Entwarnung gegeben. Nur zur Kenntnis." }
-  noise-heartbeat: { from: "Tom, Ihr Kollege", says: "Ich habe im Systemprotokoll etwas Gelbes gesehen. Sollten wir nicht zur Sicherheit umschalten?" }
-  noise-router: { from: "Jan Peters, Vertrieb", says: "Eben war kurz alles weg, auch das Internet. Lag das an Ihrem Mailserver?" }
-  second-power: { from: "Jan Peters, Vertrieb", says: "Outlook versucht, eine Verbindung herzustellen." }
-  second-hang: { from: "Jan Peters, Vertrieb", says: "Mein Outlook steht einfach. Keine Meldung, nichts." }
-  pauses: { from: "Tom, Ihr Kollege", says: "Ich habe NODE1 in der Clusterverwaltung eine Pause gegönnt. Bin beim Essen!" }
-  stops: { from: "Tom, Ihr Kollege", says: "Ein Dienst auf NODE1 hat dauernd Warnungen geschrieben. Das tut er jetzt nicht mehr." }
-  pins: { from: "Tom, Ihr Kollege", says: "Ich habe dafür gesorgt, dass die Mailplatte bleibt, wo sie ist. Nichts zu danken." }
-  third-logs: { from: "Empfang", says: "Outlook ist offen, sagt aber, dass es mein Postfach nicht öffnen kann." }
-  third-cable: { from: "Empfang", says: "Eben hat jemand eine Leiter aus dem Serverraum getragen. Ist mit der Mail alles in Ordnung?" }
-  third-port: { from: "Empfang", says: "Ist etwas mit der Mail? Der Dateiserver geht." }
-  fourth-power: { from: "Ines Wolff, Vorstandsbüro", says: "Outlook versucht, eine Verbindung herzustellen." }
-  fourth-hang: { from: "Ines Wolff, Vorstandsbüro", says: "Mein Outlook steht einfach. Keine Meldung, nichts." }
-  fourth-disk: { from: "Ines Wolff, Vorstandsbüro", says: "Geht es nur mir so, oder ist die Mail weg?" }
+  first-store:
+    from: Petra Lang, Buchhaltung
+    says: Outlook hat gerade die Verbindung verloren.
+  first-monitor:
+    from: Petra Lang, Buchhaltung
+    says: Meine Nachricht hängt im Postausgang fest.
+  noise-path:
+    from: Storage-Team
+    says: >-
+      Zur Information: Das Speichersystem hat kurz einen Portfehler gemeldet. Inzwischen ist wieder alles in
+      Ordnung.
+  noise-heartbeat:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe im Systemprotokoll eine Warnung gesehen. Sollten wir nicht vorsichtshalber ein Failover
+      auslösen?
+  noise-router:
+    from: Jan Peters, Vertrieb
+    says: >-
+      Gerade ging kurz gar nichts mehr, nicht einmal das Internet. Lag das an Ihrem Mailserver?
+  second-power:
+    from: Jan Peters, Vertrieb
+    says: Outlook versucht die ganze Zeit, eine Verbindung herzustellen.
+  second-hang:
+    from: Jan Peters, Vertrieb
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
+  pauses:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe NODE1 in der Clusterverwaltung eine Pause gegönnt. Ich gehe jetzt etwas essen!
+  stops:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ein Dienst auf NODE1 hat ständig Warnungen protokolliert. Ich habe dafür gesorgt, dass das aufhört.
+  pins:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe dafür gesorgt, dass der Exchange-Datenträger bleibt, wo er ist. Gern geschehen!
+  third-logs:
+    from: Empfang
+    says: Outlook startet zwar, kann aber mein Postfach nicht öffnen.
+  third-cable:
+    from: Empfang
+    says: >-
+      Gerade hat jemand eine Leiter aus dem Serverraum getragen. Ist mit dem Mailserver alles in Ordnung?
+  third-port:
+    from: Empfang
+    says: Gibt es ein Problem mit dem Mailserver? Der Dateiserver funktioniert.
+  fourth-power:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook versucht die ganze Zeit, eine Verbindung herzustellen.
+  fourth-hang:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
+  fourth-disk:
+    from: Ines Wolff, Vorstandsbüro
+    says: Liegt es an mir, oder ist der Mailserver ausgefallen?
 lessons:
-  - "Den ersten Ausfall trägt der Cluster. Den zweiten trägt, wer den ersten behoben hat."
-  - "Mail, die wieder geht, ist kein Grund, sich zu setzen: In diesem Augenblick beginnt die Zeit ohne Reserve."
+  - >-
+    Ein Cluster mit zwei Knoten fängt den ersten Knotenausfall automatisch ab. Einen zweiten übersteht er
+    nur, wenn Sie den ersten Knoten inzwischen repariert haben.
+  - >-
+    Beginnen Sie mit der Reparatur, sobald der Betrieb wieder läuft. Der Cluster bleibt gefährdet, bis die
+    Redundanz wiederhergestellt ist.

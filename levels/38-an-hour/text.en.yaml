@@ -1,77 +1,141 @@
-title: "On call: an hour"
-summary: "Monday, seven. Everybody reads the mail of the weekend, and each failure is harder than the one before."
+title: "On call: 60 minutes"
+summary: >-
+  You are on call on a busy Monday morning. Back up both nodes while you handle a series of increasingly
+  difficult failures.
 briefing:
   - >-
-    Monday, seven in the morning. In an hour the day shift comes; until then four hundred people read the mail of their
-    weekend.
+    Situation: It is 7:00 AM on Monday, and 400 users are catching up on their email from the weekend. You
+    are on call until the day shift arrives in an hour. The cluster is healthy, with two nodes, two power
+    feeds, and two storage paths, but the monitoring system is down. Your new colleague, Tom, has come in
+    early.
   - >-
-    The cluster is in order: two nodes, two feeds, two ways to the disks. What fails is drawn, and nobody announces it.
-    People write to you once they notice.
+    Task: Respond to incidents as they occur. You also need to create an Automated System Recovery (ASR)
+    backup of each node.
   - >-
-    The shift lasts an hour of the clock on the wall. When it is over, everybody must have mail. Each node that stays down
-    is missing at the next failure.
-  - "One job is planned: back both nodes up for Automated System Recovery. The monitoring is out of order, and Tom, who is new, has come early."
+    Constraints: The shift lasts 60 minutes in real time, and all mailboxes must be available when it ends.
+    Failures occur at random and without warning, but users will report the problems that they notice. A
+    node that you leave unrepaired cannot take over during the next failure.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: "Exchange virtual server", value: "EVS1, 10.1.0.31, disk S" }
-  - { label: "Free outlets", value: "PDU-A, OUT4 to OUT8" }
-  - { label: "What you cannot reach", value: "Call a technician, below the pager" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
+  - { label: On-site support, value: "Click “Call a technician” below the pager" }
 objectives:
   work:
-    title: "Planned: both nodes have a set for Automated System Recovery"
+    title: Create an ASR backup set for each node
     hints:
-      - "A backup takes four minutes and nobody’s mail. Begin it while things are quiet."
-      - "The set is a tape and a floppy. If the node fails meanwhile, begin again."
-      - - "“Start”, “All Programs”, “Accessories”, “System Tools”, “Backup”; “Advanced Mode”; Automated System Recovery Wizard; Next; Tape; Next; Finish."
-        - "Answer OK when the floppy is asked for. Later: “Tools”, “Write the ASR Floppy”."
-  shift:
-    title: "The shift is over, and everybody has mail"
-    hints:
-      - "Mail that has come back by itself is half the work. Ask what is missing now."
+      - A backup takes four minutes and does not affect users. Start it during a quiet period.
       - >-
-        A node that died has lost its power or stands still: look into the rack and at its screen. What you cannot mend yourself,
-        the technician can; he needs to know what it is and where.
-      - - "Node without power: plug its cords in, and press the power button."
-        - "Node that stands still: hold the power button for four seconds, then press it again."
-        - "Dead switch port: take a free one. Full drive: call a technician. Event Viewer and the lights beside the sockets say where."
-        - "After a message from Tom: look at the states of the nodes and at the possible owners of Disk S."
-        - "A name that fails after a failover: read its event, have DNS mended, bring EVS1 online. A store that replays logs: wait."
+        An ASR backup set consists of a tape and a floppy disk. If the node fails during the backup, you
+        must start over.
+      - - >-
+          Select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then click
+          “Advanced Mode”.
+        - >-
+          Click “Automated System Recovery Wizard”, select “Tape” as the destination, and complete the
+          wizard.
+        - >-
+          When you are prompted for the floppy disk, click “OK”. To create the disk later, select “Tools” >
+          “Write the ASR Floppy”.
+  shift:
+    title: End the shift with all mailboxes available
+    hints:
+      - >-
+        Automatic failover restores service, but not redundancy. After each failure, check what needs to be
+        repaired.
+      - >-
+        If a node is down, check the rack and the server screen to see whether it has lost power or stopped
+        responding. If you cannot fix a fault yourself, call a technician and specify the type of fault and
+        its location.
+      - - If the power cords are unplugged, reconnect them and press the power button.
+        - >-
+          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          press the button again.
+        - >-
+          Use Event Viewer and the link lights to locate other faults. If a switch port has failed, move the
+          cable to a free port. If a drive is full, call a technician.
+        - After each message from Tom, check the node states and the possible owners of Disk S.
+        - >-
+          If the network name fails after a failover, check the event log, call a technician to repair DNS,
+          and then bring EVS1 online. If the Information Store is replaying logs, wait for it to finish.
 twists:
-  first-store: "The Information Store ended, and the cluster started it again."
-  first-monitor: "The Resource Monitor ended, and the cluster started its resources again."
-  noise-path: "One of two paths to the disks was away for twenty seconds. That needed no action."
-  noise-heartbeat: "The private network missed a few heartbeats, once. That needed no action."
-  noise-router: "The router was away for fifteen seconds. That needed no action."
-  second-power: "The node with the mail lost both power cords."
-  second-hang: "Windows stood still on the node with the mail."
-  pauses: "Tom paused NODE1, which takes no group then."
-  stops: "Tom stopped the Cluster service of NODE1."
-  pins: "Tom took NODE1 from the possible owners of Disk S."
-  third-logs: "The drive with the logs of EVS1 was full."
-  third-cable: "The public network cable of NODE2 came out."
-  third-port: "The switch port of NODE2 died."
-  asleep-dns: "DNS took no registrations any more, which showed only at the next failover."
-  asleep-replay: "Logs had piled up, so the next start of the store took seven minutes. Waiting was right."
-  fourth-power: "The node with the mail lost both power cords."
-  fourth-hang: "Windows stood still on the node with the mail."
-  fourth-disk: "The node with the mail lost the disk with Windows."
+  first-store: The Information Store crashed, and the cluster restarted it.
+  first-monitor: The Resource Monitor crashed, and the cluster restarted the affected resources.
+  noise-path: One of the two storage paths was unavailable for 20 seconds. No action was required.
+  noise-heartbeat: >-
+    A few heartbeats were lost during a single brief interruption on the private network. No action was
+    required.
+  noise-router: The router was unavailable for 15 seconds. No action was required.
+  second-power: The active node lost power because both power cords were unplugged.
+  second-hang: Windows stopped responding on the active node.
+  pauses: Tom paused NODE1, so no groups could fail over to it.
+  stops: Tom stopped the Cluster service on NODE1.
+  pins: Tom removed NODE1 from the possible owners of Disk S.
+  third-logs: The transaction log drive for EVS1 was full.
+  third-cable: The public network cable was unplugged from NODE2.
+  third-port: The switch port for NODE2 failed.
+  asleep-dns: >-
+    The DNS server stopped accepting registrations. The problem did not become apparent until the next
+    failover.
+  asleep-replay: >-
+    Transaction logs had accumulated, so the Information Store took seven minutes to start. The correct
+    response was to wait.
+  fourth-power: The active node lost power because both power cords were unplugged.
+  fourth-hang: Windows stopped responding on the active node.
+  fourth-disk: The system disk in the active node failed.
 tickets:
-  first-store: { from: "Petra Lang, accounts", says: "Outlook lost its connection just now." }
-  first-monitor: { from: "Petra Lang, accounts", says: "My message is stuck in the outbox." }
-  noise-path: { from: "Storage team", says: "The array has reported a port, and then that all is well. Just so that you know." }
-  noise-heartbeat: { from: "Tom, your colleague", says: "I saw something yellow in the System log. Shouldn’t we fail over, to be safe?" }
-  noise-router: { from: "Jan Peters, sales", says: "Everything was gone for a moment, the web too. Was that your mail server?" }
-  second-power: { from: "Jan Peters, sales", says: "Outlook says it is trying to connect." }
-  second-hang: { from: "Jan Peters, sales", says: "My Outlook has frozen. No error, nothing." }
-  pauses: { from: "Tom, your colleague", says: "I have given NODE1 a rest in Cluster Administrator. Off to lunch!" }
-  stops: { from: "Tom, your colleague", says: "A service on NODE1 kept writing warnings. It has stopped doing that." }
-  pins: { from: "Tom, your colleague", says: "I have seen to it that the mail disk stays where it is. No need to thank me." }
-  third-logs: { from: "Reception", says: "Outlook is open, but it says that it cannot open my mailbox." }
-  third-cable: { from: "Reception", says: "Somebody has just carried a ladder out of the server room. Is the mail all right?" }
-  third-port: { from: "Reception", says: "Is something wrong with the mail? The file server works." }
-  fourth-power: { from: "Ines Wolff, board office", says: "Outlook says it is trying to connect." }
-  fourth-hang: { from: "Ines Wolff, board office", says: "My Outlook has frozen. No error, nothing." }
-  fourth-disk: { from: "Ines Wolff, board office", says: "Is it only me, or is the mail gone?" }
+  first-store:
+    from: Petra Lang, Accounting
+    says: Outlook just lost its connection.
+  first-monitor:
+    from: Petra Lang, Accounting
+    says: My message is stuck in the Outbox.
+  noise-path:
+    from: Storage team
+    says: Just so you know, the array reported a port error, but it has already cleared.
+  noise-heartbeat:
+    from: Tom, your colleague
+    says: I saw a warning in the System log. Shouldn’t we fail over, just to be safe?
+  noise-router:
+    from: Jan Peters, Sales
+    says: Everything went down for a moment, even the internet. Was that your mail server?
+  second-power:
+    from: Jan Peters, Sales
+    says: Outlook says it’s trying to connect.
+  second-hang:
+    from: Jan Peters, Sales
+    says: Outlook is frozen, and I’m not getting an error message.
+  pauses:
+    from: Tom, your colleague
+    says: >-
+      I was in Cluster Administrator and thought NODE1 could use a break. I’m off to get something to eat!
+  stops:
+    from: Tom, your colleague
+    says: A service on NODE1 kept logging warnings, so I took care of it.
+  pins:
+    from: Tom, your colleague
+    says: I made sure the Exchange disk stays where it is. You’re welcome!
+  third-logs:
+    from: Reception
+    says: Outlook starts, but it says it can’t open my mailbox.
+  third-cable:
+    from: Reception
+    says: I just saw someone carry a ladder out of the server room. Is email still working?
+  third-port:
+    from: Reception
+    says: Is something wrong with email? The file server is working fine.
+  fourth-power:
+    from: Ines Wolff, Executive Office
+    says: Outlook says it’s trying to connect.
+  fourth-hang:
+    from: Ines Wolff, Executive Office
+    says: Outlook is frozen, and I’m not getting an error message.
+  fourth-disk:
+    from: Ines Wolff, Executive Office
+    says: Is it just me, or is email down?
 lessons:
-  - "The first failure is borne by the cluster. The second one is borne by whoever has repaired the first."
-  - "Mail that works again is no reason to sit down: the time at risk begins at that moment."
+  - >-
+    A two-node cluster handles the first node failure automatically. It can survive a second failure only if
+    you have repaired the first node.
+  - >-
+    Start repairs as soon as service is restored. The cluster remains at risk until you restore redundancy.

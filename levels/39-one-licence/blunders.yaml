@@ -1,11 +1,11 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
-  # Both are on NODE1, the job is for all stores, and its report says Completed (X-5).
+  # Assumes that the completed job covered both virtual servers on NODE1 (X-5).
   - id: trusts-the-report
     leaveOut: [license, run, home, license-back]
     expect: { outcome: lost, unmet: [second, home, next-month] }
 
-  # The job is run once more in the hope that it takes EVS2 now: EVS1 has another three hours without mail.
+  # Reruns the job without reassigning the license, which causes three more hours of downtime for EVS1.
   - id: runs-it-again
     insert:
       - after: repair
@@ -13,7 +13,7 @@ blunders:
           - { untilObjective: first, do: { type: runMaintenanceJob, node: NODE1, job: Monthly } }
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 70000 } }
 
-  # A second copy on NODE2 has no licence (GX-46).
+  # Installs a second, unlicensed copy on NODE2 (GX-46).
   - id: installs-it-twice
     leaveOut: [license, run, home, license-back]
     insert:
@@ -25,7 +25,7 @@ blunders:
           - do: { type: runMaintenanceJob, node: NODE2, job: Monthly }
     expect: { outcome: lost, unmet: [second, home, next-month] }
 
-  # EVS2 is sent home in the middle of its defragmentation, and all of it has to be done again (GX-48).
+  # Moves EVS2 back during defragmentation, so the entire job must be repeated (GX-48).
   - id: sends-it-home-too-early
     insert:
       - after: run
@@ -35,7 +35,7 @@ blunders:
           - { wait: 10m, do: { type: runMaintenanceJob, node: NODE1, job: Monthly } }
     expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 55000 } }
 
-  # NODE1 stays set to EVS2, which has left: from now on neither is maintained (GX-47).
+  # Leaves the license assigned to EVS2 after moving it, so neither virtual server is maintained (GX-47).
   - id: leaves-the-licence
     leaveOut: [license-back]
     expect: { outcome: lost, unmet: [next-month] }

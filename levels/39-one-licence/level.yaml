@@ -32,7 +32,7 @@ devices:
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
-# Two feeds, two paths: the wiring is as it should be.
+# The cluster has two power feeds and two storage paths.
 cables:
   - { kind: power, from: UPS-A/out1, to: LAN-SW1/psu1 }
   - { kind: power, from: UPS-A/out2, to: DC1/psu1 }
@@ -70,7 +70,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# A virtual server on each node (X-4).
+# Each node hosts one virtual server (X-4).
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, second-evs]
   lasts: 72h
@@ -91,7 +91,7 @@ objectives:
     need: { kind: maintenancePlanned, evs: EVS1 }
     after: [home]
 
-# Both virtual servers meet on NODE1, and GOexchange there goes on seeing one (X-5).
+# EVS2 fails over to NODE1, where GOexchange still processes only the licensed virtual server (X-5).
 faults:
   - id: node-lost
     kind: power

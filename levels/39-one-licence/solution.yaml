@@ -1,4 +1,4 @@
-# One licence serves both, one after the other: it is the node's, and the wizard says for which virtual server (GX-43).
+# The license is tied to the node, so the wizard can assign it to each virtual server in turn (GX-43).
 steps:
   - { name: install, do: { type: installGoExchange, node: NODE1, evs: EVS1 } }
   - { name: job, do: { type: createMaintenanceJob, node: NODE1, job: Monthly, script: preventive } }

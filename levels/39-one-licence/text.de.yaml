@@ -1,60 +1,109 @@
-title: Eine Lizenz
-summary: Zwei virtuelle Server sollen heute Nacht gewartet werden. Das Programm dafür wurde einmal gekauft.
+title: Datenbankwartung planen
+summary: >-
+  Die Datenbanken zweier virtueller Exchange-Server sollen heute Nacht gewartet werden. Sie haben aber nur
+  eine GOexchange-Lizenz.
 briefing:
   - >-
-    Samstag, acht Uhr abends. EVS1 arbeitet auf NODE1, EVS2 auf NODE2, und in ihre Datenbanken hat noch nie jemand hineingesehen.
-    Die Geschäftsleitung hat GOexchange gekauft, das Speicher prüft, korrigiert und defragmentiert. In diesen Stunden ist der Speicher nicht bereitgestellt.
+    Situation: Es ist Samstag, 20:00 Uhr. EVS1 läuft auf NODE1, EVS2 auf NODE2. Die Datenbanken wurden noch
+    nie geprüft. Die Geschäftsleitung hat GOexchange gekauft, ein Programm zum Prüfen, Reparieren und
+    Defragmentieren von Exchange-Speichern. Hinter dem Rack arbeitet heute Abend ein Elektriker in der Nähe
+    von NODE2.
   - >-
-    Es gibt eine Lizenz, und sie bleibt bei dem Knoten, auf dem Sie zuerst installieren. EVS1 soll jeden Monat um zehn Uhr abends
-    gewartet werden, heute zum ersten Mal. EVS2 soll einmal an die Reihe kommen, bis morgen früh um zehn.
+    Aufgabe: Planen Sie für EVS1 ab heute eine monatliche Wartung um 22:00 Uhr. Führen Sie außerdem bis
+    morgen um 10:00 Uhr eine einmalige Wartung von EVS2 durch.
   - >-
-    Je ein Lauf ist angekündigt und kostet Sie keine Medaille, ein zweiter schon. Und hinter dem Rack arbeitet ein Elektriker,
-    dicht bei NODE2.
+    Vorgaben: Die einzige Lizenz wird an den Knoten gebunden, auf dem Sie GOexchange zuerst installieren.
+    Während der Wartung sind die Speicher mehrere Stunden lang nicht bereitgestellt. Pro virtuellem Server
+    ist ein Wartungslauf angekündigt. Nur zusätzliche Läufe wirken sich auf Ihre Medaille aus.
 plan:
-  - { label: EVS1, value: "200 Personen, auf NODE1" }
-  - { label: EVS2, value: "120 Personen, auf NODE2" }
-  - { label: Lizenz, value: "ein Server, 250 Postfächer; für NODE1 gedacht" }
-  - { label: Auftrag, value: "Vorbeugende Wartung, alle Speicher, 22:00, alle 30 Tage, Grenze 06:00" }
-  - { label: Netzteile von NODE2, value: "PSU1 an PDU-A, OUT2; PSU2 an UPS-A, OUT4" }
+  - { label: EVS1, value: "200 Benutzer, auf NODE1" }
+  - { label: EVS2, value: "120 Benutzer, auf NODE2" }
+  - { label: Lizenz, value: "Ein Server, 250 Postfächer, für NODE1 vorgesehen" }
+  - label: Wartungsauftrag
+    value: >-
+      Vorbeugende Wartung, alle Speicher, alle 30 Tage um 22:00 Uhr, Laufzeitgrenze 06:00 Uhr
+  - { label: Netzteile von NODE2, value: "PSU1 an OUT2 von PDU-A, PSU2 an OUT4 von UPS-A" }
 objectives:
   planned:
-    title: Die regelmäßige Wartung von EVS1 ist geplant
+    title: Regelmäßige Wartung von EVS1 planen
     hints:
-      - GOexchange arbeitet an Dateien und gehört deshalb auf den Knoten, der den Datenträger von EVS1 hat.
-      - Installieren Sie es auf NODE1, legen Sie einen Auftrag an, und planen Sie ihn mit Wiederholung und genug Zeit.
-      - - Wählen Sie auf NODE1 „Start“, „Alle Programme“, „GOexchange“, „GOexchange-Setup“. Es bietet nur EVS1 an.
-        - Wählen Sie in der „GOexchange-Konsole“ NODE1, „Aktion“, „Neuer Auftrag“, und übernehmen Sie die Vorschläge.
-        - Wählen Sie den Auftrag, „Aktion“, „Planen“, mit 22:00 und „Alle 30 Tage“.
+      - >-
+        GOexchange greift direkt auf die Datenbankdateien zu. Das Programm muss daher auf dem Knoten laufen,
+        der den Datenträger von EVS1 besitzt.
+      - >-
+        Installieren Sie GOexchange auf NODE1, und erstellen Sie einen Auftrag. Planen Sie dessen
+        regelmäßige Ausführung mit einem ausreichend langen Zeitfenster.
+      - - >-
+          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „GOexchange“ > „GOexchange-Setup“. Als
+          virtueller Server steht nur EVS1 zur Auswahl.
+        - >-
+          Markieren Sie NODE1 in der „GOexchange-Konsole“, wählen Sie „Aktion“ > „Neuer Auftrag“, und
+          übernehmen Sie die Standardwerte.
+        - >-
+          Markieren Sie den Auftrag, und wählen Sie „Aktion“ > „Planen“. Geben Sie als Startzeit 22:00 ein,
+          und wählen Sie „Alle 30 Tage“.
   first:
-    title: Die Speicher von EVS1 sind gewartet
+    title: Wartung der EVS1-Speicher durchführen
     hints:
-      - Der Auftrag beginnt von selbst, wenn EVS1 dann auf NODE1 ist.
-      - Er dauert drei Stunden. Verschieben Sie EVS1 so lange nicht. Kommt EVS2 auf NODE1, lassen Sie ihn dort.
-      - - Springen Sie zum nächsten Ereignis, bis der Auftrag abgeschlossen ist.
-        - War zehn Uhr beim Planen schon vorbei, wählen Sie den Auftrag und „Jetzt ausführen“.
+      - Der Auftrag startet automatisch, wenn EVS1 zur geplanten Zeit auf NODE1 läuft.
+      - >-
+        Der Auftrag dauert drei Stunden. Verschieben Sie EVS1 in dieser Zeit nicht. Falls NODE1 die Gruppe
+        EVS2 übernimmt, belassen Sie sie dort.
+      - - >-
+          Wenn Sie den Auftrag erst nach 22:00 Uhr geplant haben, markieren Sie ihn, und wählen Sie „Jetzt
+          ausführen“.
+        - Klicken Sie so oft auf „Nächstes Ereignis“, bis der Auftrag abgeschlossen ist.
   second:
-    title: Die Speicher von EVS2 sind gewartet
+    title: Wartung der EVS2-Speicher durchführen
     hints:
-      - EVS2 war auf demselben Knoten, und der Auftrag galt für alle Speicher. Öffnen Sie den Bericht unter „Verlauf“. Welche Speicher nennt er?
-      - GOexchange übergeht jeden virtuellen Server außer dem, für den es lizenziert wurde. Sie können es für jeden neu lizenzieren, der auf seinem Knoten ist.
-      - - Ist EVS2 nicht auf NODE1, verschieben Sie ihn dorthin.
-        - Wählen Sie in der Konsole NODE1, „Aktion“, „Lizenz-Assistent“ und EVS2.
-        - Wählen Sie unter „Aufträge“ einen Auftrag für „Alle Speicher“ und „Jetzt ausführen“. Warten Sie sein Ende ab.
+      - >-
+        EVS2 lief auf demselben Knoten, und der Auftrag war für alle Speicher konfiguriert. Prüfen Sie im
+        Bericht unter „Verlauf“, welche Speicher tatsächlich gewartet wurden.
+      - >-
+        GOexchange wartet nur den virtuellen Server, für den es lizenziert ist. Sie können die Lizenz jedem
+        anderen virtuellen Server auf demselben Knoten zuweisen.
+      - - Verschieben Sie EVS2 auf NODE1, falls die Gruppe noch nicht dort läuft.
+        - >-
+          Markieren Sie NODE1 in der GOexchange-Konsole, wählen Sie „Aktion“ > „Lizenz-Assistent“, und
+          weisen Sie die Lizenz EVS2 zu.
+        - >-
+          Markieren Sie unter „Aufträge“ einen Auftrag für „Alle Speicher“, und wählen Sie „Jetzt
+          ausführen“. Warten Sie, bis der Auftrag abgeschlossen ist.
   home:
-    title: EVS2 arbeitet wieder auf NODE2
+    title: EVS2 zurück auf NODE2 verschieben
     hints:
-      - Ein Knoten trägt alle. Was fehlt dem anderen?
-      - NODE2 hat beide Stecker verloren. Verschieben Sie EVS2 erst, wenn kein Auftrag mehr an ihm arbeitet.
-      - - Stecken Sie PSU1 von NODE2 in PDU-A, OUT2, und PSU2 in UPS-A, OUT4; drücken Sie den Netzschalter.
-        - Wenn er läuft, wählen Sie in der Clusterverwaltung die Gruppe EVS2 und „Gruppe verschieben“.
+      - Beide virtuellen Server laufen auf NODE1. Prüfen Sie, ob NODE2 verfügbar ist.
+      - >-
+        Beide Netzkabel von NODE2 wurden abgezogen. Verschieben Sie EVS2 erst, wenn der Wartungsauftrag
+        abgeschlossen ist.
+      - - >-
+          Verbinden Sie das Netzteil PSU1 von NODE2 mit OUT2 von PDU-A und PSU2 mit OUT4 von UPS-A. Drücken
+          Sie dann den Netzschalter.
+        - >-
+          Sobald NODE2 in Betrieb ist, markieren Sie in der Clusterverwaltung die Gruppe EVS2, und wählen
+          Sie „Gruppe verschieben“.
   next-month:
-    title: Im nächsten Monat wird EVS1 wieder gewartet
+    title: Wartung von EVS1 im nächsten Monat sicherstellen
     hints:
-      - Der Zeitplan steht noch. Nach welchem virtuellen Server wird er suchen?
-      - NODE1 ist auf EVS2 eingestellt, und der ist fort. Der Auftrag würde jeden Monat nach einer Minute ohne Wartung enden.
-      - - Wählen Sie in der Konsole NODE1, „Aktion“, „Lizenz-Assistent“ und EVS1.
-        - Unter „Zeitplan“ muss der Auftrag mit Wiederholung und ohne Warnung stehen.
+      - Der Auftrag ist weiterhin geplant. Für welchen virtuellen Server wird er ausgeführt?
+      - >-
+        Die Lizenz ist noch dem Server EVS2 zugewiesen, der nicht mehr auf NODE1 läuft. Der monatliche
+        Auftrag würde nach einer Minute enden, ohne einen Speicher zu warten.
+      - - >-
+          Markieren Sie NODE1 in der GOexchange-Konsole, wählen Sie „Aktion“ > „Lizenz-Assistent“, und
+          weisen Sie die Lizenz EVS1 zu.
+        - >-
+          Vergewissern Sie sich unter „Zeitplan“, dass der Auftrag wiederholt wird und keine Warnung
+          angezeigt wird.
 lessons:
-  - GOexchange gehört zu einem Knoten und wartet dort einen virtuellen Server. Wer per Failover dazukommt, wird übergangen, und der Auftrag meldet trotzdem Erfolg.
-  - Aufträge und Zeitpläne machen kein Failover mit. Mit einer Lizenz bleibt EVS2 von nun an ungewartet, und EVS1 in jedem Monat, in dem er gerade auf NODE2 ist.
-  - Vergleichen Sie die Minuten. Der Ausfall eines Knotens hat wenige gekostet, die Wartung Stunden. Ob ein gesunder Speicher das jeden Monat braucht, war schon damals umstritten.
+  - >-
+    GOexchange wird pro Knoten installiert und wartet dort genau einen virtuellen Server. Kommt durch ein
+    Failover ein weiterer hinzu, wird er übersprungen. Der Auftrag wird trotzdem als erfolgreich gemeldet.
+  - >-
+    Aufträge und Zeitpläne werden bei einem Failover nicht übertragen. Mit nur einer Lizenz wird EVS2
+    künftig nicht gewartet. Auch die Wartung von EVS1 entfällt, wenn die Gruppe zur geplanten Zeit auf NODE2
+    läuft.
+  - >-
+    Der Knotenausfall verursachte wenige Minuten Ausfallzeit, die Wartung dagegen mehrere Stunden. Ob ein
+    intakter Speicher eine monatliche Offlinewartung benötigt, war schon zu Zeiten von Exchange Server 2003
+    umstritten.

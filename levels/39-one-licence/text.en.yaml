@@ -1,60 +1,90 @@
-title: One licence
-summary: Two virtual servers are due for maintenance tonight. The program for it was bought once.
+title: Schedule database maintenance
+summary: >-
+  Two Exchange Virtual Servers are due for database maintenance tonight, but you have only one GOexchange
+  license.
 briefing:
   - >-
-    Saturday, eight in the evening. EVS1 works on NODE1, EVS2 on NODE2, and nobody has ever looked inside their databases.
-    Management has bought GOexchange, which checks, corrects and defragments a store. For those hours the store is dismounted.
+    Situation: It is 8:00 PM on Saturday. EVS1 runs on NODE1, EVS2 runs on NODE2, and their databases have
+    never been checked. Management has purchased GOexchange, a tool that checks, repairs, and defragments
+    Exchange stores. An electrician is working behind the rack near NODE2 tonight.
   - >-
-    There is one licence, and it stays with the node on which you install first. EVS1 is to be maintained every month at ten
-    in the evening, beginning tonight. EVS2 is to have its turn once, before ten tomorrow morning.
+    Task: Schedule monthly maintenance for EVS1 at 10:00 PM, starting tonight. Also run maintenance on EVS2
+    once, and finish by 10:00 AM tomorrow.
   - >-
-    One run for each has been announced and costs you no medal; a second one does. And an electrician is at work behind the
-    rack, close to NODE2.
+    Constraints: You have one license, which is tied to the first node on which you install GOexchange.
+    Stores are dismounted for several hours during maintenance. Users have been notified of one maintenance
+    run per virtual server, so only additional runs affect your medal.
 plan:
-  - { label: EVS1, value: "200 people, on NODE1" }
-  - { label: EVS2, value: "120 people, on NODE2" }
-  - { label: Licence, value: "one server, 250 mailboxes; meant for NODE1" }
-  - { label: Job, value: "Preventative Maintenance, all stores, 22:00, every 30 days, limit 06:00" }
-  - { label: Supplies of NODE2, value: "PSU1 into PDU-A, OUT2; PSU2 into UPS-A, OUT4" }
+  - { label: EVS1, value: "200 users, on NODE1" }
+  - { label: EVS2, value: "120 users, on NODE2" }
+  - { label: License, value: "One server, 250 mailboxes, intended for NODE1" }
+  - label: Job
+    value: Preventative Maintenance, all stores, every 30 days at 22:00, run time limit 06:00
+  - { label: NODE2 power supplies, value: "PSU1 to OUT2 on PDU-A, PSU2 to OUT4 on UPS-A" }
 objectives:
   planned:
-    title: Regular maintenance of EVS1 is planned
+    title: Schedule recurring maintenance for EVS1
     hints:
-      - GOexchange works on files, so it belongs on the node that has the disk of EVS1.
-      - Install it on NODE1, make a job, and give the job a plan that repeats and leaves it enough time.
-      - - On NODE1 choose “Start”, “All Programs”, “GOexchange”, “GOexchange Setup”. It offers EVS1 only.
-        - In the “GOexchange Console” choose NODE1, “Action”, “New Job”, and keep what is proposed.
-        - Choose the job, “Action”, “Plan”, with 22:00 and “Every 30 days”.
+      - >-
+        GOexchange accesses the database files directly, so it must run on the node that owns the EVS1 disk.
+      - >-
+        Install GOexchange on NODE1 and create a job. Set up a recurring schedule that allows enough time
+        for the job to finish.
+      - - >-
+          On NODE1, select “Start” > “All Programs” > “GOexchange” > “GOexchange Setup”. EVS1 is the only
+          virtual server that you can select.
+        - In the “GOexchange Console”, click NODE1, select “Action” > “New Job”, and accept the defaults.
+        - >-
+          Click the job and select “Action” > “Schedule”. Enter 22:00 as the start time and select “Every 30
+          days”.
   first:
-    title: The stores of EVS1 are maintained
+    title: Complete maintenance on the EVS1 stores
     hints:
-      - The job starts by itself, if EVS1 is on NODE1 at that time.
-      - It takes three hours. Do not move EVS1 meanwhile. Should EVS2 come to NODE1, let it stay.
-      - - Skip to the next event until the job is completed.
-        - If ten o'clock had passed before you planned it, choose the job and “Run Now”.
+      - The job starts automatically if EVS1 is on NODE1 at the scheduled time.
+      - >-
+        The job takes three hours. Do not move EVS1 during that time. If EVS2 fails over to NODE1, leave it
+        there.
+      - - If you scheduled the job after 10:00 PM, click the job and select “Run Now”.
+        - Click “Next event” until the job is complete.
   second:
-    title: The stores of EVS2 are maintained
+    title: Complete maintenance on the EVS2 stores
     hints:
-      - EVS2 was on the same node, and the job was for all stores. Open its report under “History”. Which stores does it name?
-      - GOexchange ignores every virtual server but the one for which it was licensed. You can license it anew for any that is on its node.
+      - >-
+        EVS2 was on the same node, and the job was configured for all stores. Open the job report under
+        “History” to see which stores were actually processed.
+      - >-
+        GOexchange processes only the virtual server for which it is licensed. You can reassign the license
+        to any virtual server on the same node.
       - - If EVS2 is not on NODE1, move it there.
-        - In the console choose NODE1, “Action”, “Licence Wizard”, and EVS2.
-        - Under “Jobs” choose a job for “All stores” and “Run Now”. Wait for its end.
+        - In the GOexchange Console, click NODE1, select “Action” > “License Wizard”, and then select EVS2.
+        - >-
+          Under “Jobs”, click a job that is configured for “All stores” and select “Run Now”. Wait for the
+          job to finish.
   home:
-    title: EVS2 works on NODE2 again
+    title: Move EVS2 back to NODE2
     hints:
-      - One node carries everybody. What does the other one lack?
-      - NODE2 has lost both plugs. Move EVS2 only when no job works on it.
-      - - Plug PSU1 of NODE2 into PDU-A, OUT2, and PSU2 into UPS-A, OUT4; press its power button.
-        - When it is up, choose the group EVS2 in Cluster Administrator and “Move Group”.
+      - NODE1 is hosting both virtual servers. Check whether NODE2 is available.
+      - >-
+        Both power cords were unplugged from NODE2. Do not move EVS2 while its maintenance job is running.
+      - - On NODE2, connect PSU1 to OUT2 on PDU-A and PSU2 to OUT4 on UPS-A. Then press the power button.
+        - When NODE2 is up, right-click the EVS2 group in Cluster Administrator and select “Move Group”.
   next-month:
-    title: Next month's run will maintain EVS1
+    title: Make sure that next month’s job covers EVS1
     hints:
-      - The plan is still there. For which virtual server will it look?
-      - NODE1 is set to EVS2, which has left. Each month the job would end after a minute and maintain nothing.
-      - - In the console choose NODE1, “Action”, “Licence Wizard”, and EVS1.
-        - Under “Plan” the job must repeat and have no warning.
+      - The job is still scheduled. Which virtual server will it try to process?
+      - >-
+        The license is still assigned to EVS2, which is no longer on NODE1. The monthly job would stop after
+        a minute without processing any stores.
+      - - In the GOexchange Console, click NODE1, select “Action” > “License Wizard”, and then select EVS1.
+        - Under “Schedule”, verify that the job has a recurring schedule and shows no warning.
 lessons:
-  - GOexchange belongs to a node and maintains one virtual server there. One that fails over to it is ignored, and the job still reports success.
-  - Jobs and plans do not fail over. With one licence EVS2 stays unmaintained from now on, and so does EVS1 in any month that finds it on NODE2.
-  - Compare the minutes. The failure of a node cost a few, the maintenance hours. Whether a healthy store needs this every month was disputed even then.
+  - >-
+    GOexchange is installed per node and maintains one virtual server on that node. If another virtual
+    server fails over to the node, the job skips it and still reports success.
+  - >-
+    Jobs and schedules do not fail over. With only one license, EVS2 receives no scheduled maintenance, and
+    EVS1 is skipped whenever it is on NODE2 at the scheduled time.
+  - >-
+    The node failure caused a few minutes of downtime, whereas maintenance caused several hours. Even when
+    Exchange Server 2003 was current, administrators disagreed about whether a healthy store needs monthly
+    offline maintenance.

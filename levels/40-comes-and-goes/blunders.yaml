@@ -1,4 +1,4 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
   - id: restarts-both-nodes
     tempting: true
@@ -9,7 +9,7 @@ blunders:
           - { wait: 4m, do: { type: onlineGroup, group: EVS1 } }
           - { wait: 4m, do: { type: restartComputer, node: NODE2 } }
           - { wait: 4m, do: { type: onlineGroup, group: EVS1 } }
-      # A node that started in a bad turn found no domain controller, and has stayed out.
+      # A node that restarted during the fault could not reach a domain controller and has not rejoined.
       - after: call
         steps:
           - { untilObjective: cause, wait: 10s, do: { type: startClusterService, node: NODE1 } }
@@ -17,7 +17,7 @@ blunders:
           - { untilFault: failure, wait: 1m, do: { type: onlineGroup, group: EVS1 } }
     expect: { outcome: won }
 
-  # It works whenever one looks.
+  # Closes the ticket because the fault was not present during the check.
   - id: closes-the-ticket
     leaveOut: [call]
     expect: { outcome: lost, unmet: [cause, survive] }

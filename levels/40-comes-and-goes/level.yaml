@@ -81,7 +81,7 @@ objectives:
     after: [cause]
 
 twists:
-  # What comes and goes (K-51).
+  # The intermittent fault (K-51).
   - draw: 1
     from:
       - id: active-adapter
@@ -93,7 +93,7 @@ twists:
       - id: public-frames
         faults: [{ id: cause, kind: cut, target: { kind: network, network: Public, between: [[NODE1], [NODE2]] }, delay: [20s, 50s], flapping: { bad: 1m, good: 2m } }]
 
-  # Noise: it is over before anybody has looked (W-21).
+  # A transient fault that requires no action (W-21).
   - draw: 1
     from:
       - id: noise-path
@@ -103,7 +103,7 @@ twists:
       - id: noise-router
         faults: [{ id: noise, kind: gateway, target: { kind: network, network: Public }, delay: [4m, 5m], flapping: { bad: 15s, good: 1s, times: 1 } }]
 
-  # The proof of the repair.
+  # A node failure tests the repair.
   - draw: 1
     from:
       - id: failure-power

@@ -1,4 +1,5 @@
-# Three turns are watched, then the technician is sent to what they have in common. The mail is left where it is.
+# Observe three occurrences of the fault, and then call a technician for the affected component. Do not move
+# EVS1.
 steps:
   - { for: active-adapter, name: call, untilFault: cause, wait: 9m, do: { type: callTechnician, fault: nic, target: { kind: port, port: NODE1/nic1 } } }
   - { for: passive-adapter, name: call, untilFault: cause, wait: 9m, do: { type: callTechnician, fault: nic, target: { kind: port, port: NODE2/nic1 } } }

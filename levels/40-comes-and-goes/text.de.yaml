@@ -1,52 +1,111 @@
-title: "Mal da, mal weg"
-summary: "Etwas fällt alle paar Minuten aus und geht, sobald Sie hinsehen. Trennen Sie es vom Rauschen, und nennen Sie das Teil."
+title: Sporadische Störung eingrenzen
+summary: >-
+  Eine Störung tritt alle paar Minuten auf und verschwindet wieder. Unterscheiden Sie sie von harmlosen
+  Warnungen, und ermitteln Sie die defekte Komponente.
 briefing:
-  - "Mittwoch, zehn Uhr. Die Elektriker haben eben den Serverraum verlassen. „Kann sein, dass wir irgendwo drangekommen sind“, sagte einer, „aber es geht alles.“"
-  - "Wenn jetzt etwas kommt und geht, sehen Sie es sich mehr als einmal an, und schicken Sie den Techniker dann zum richtigen Teil: Jeder Besuch dauert zwanzig Minuten."
-  - "Tom schlägt vor, beide Knoten nacheinander neu zu starten."
+  - >-
+    Situation: Es ist Mittwoch, 10:00 Uhr, und die Elektriker haben gerade den Serverraum verlassen. „Kann
+    sein, dass wir irgendwo angestoßen sind“, sagte einer von ihnen, „aber es läuft ja alles.“ Ihr Kollege
+    Tom schlägt vor, beide Knoten nacheinander neu zu starten.
+  - >-
+    Aufgabe: Achten Sie auf sporadische Störungen. Ermitteln Sie die defekte Komponente, und lassen Sie sie
+    von einem Techniker reparieren.
+  - >-
+    Vorgaben: Jeder Technikereinsatz dauert 20 Minuten. Beobachten Sie die Störung daher mehrmals, bevor Sie
+    einen Techniker rufen.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: "Virtueller Exchange-Server", value: "EVS1, 10.1.0.31, Datenträger S" }
-  - { label: "Freie Steckdosen", value: "PDU-A, OUT4 bis OUT8" }
-  - { label: "Woran Sie nicht kommen", value: "Techniker rufen, unter dem Pager" }
-  - { label: "Domänencontroller und DNS", value: "DC1, 10.1.0.10" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
+  - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
+  - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
+  - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
-    title: "Was kommt und geht, ist endgültig behoben"
+    title: Sporadische Störung beheben
     hints:
-      - "Was einmal geschieht, ist Rauschen. Was steht im Systemprotokoll der Knoten immer wieder?"
-      - "Die Ereignisse 1123 und 1122 nennen das Netzwerk. Erlischt dabei eine Lampe, stecken Sie das Kabel in einen freien Anschluss des Switches: Wandert der Fehler mit, liegt er im Adapter. Bleiben alle Lampen an, gehen unterwegs Pakete verloren."
-      - - "Eine Lampe erlischt: Rufen Sie einen Techniker für diesen Adapter dieses Knotens."
-        - "Die Lampen bleiben an: Rufen Sie ihn für das Netzwerk, das zwischen den Knoten unterbrochen ist."
-        - "Lassen Sie EVS1 auf dem Knoten, der funktioniert."
+      - >-
+        Einmalige Ereignisse können Sie ignorieren. Welche Ereignisse wiederholen sich in den
+        Systemprotokollen der Knoten?
+      - >-
+        Die Ereignisse 1123 und 1122 geben das betroffene Netzwerk an. Wenn während der Störung eine
+        Verbindungs-LED erlischt, stecken Sie das Kabel in einen freien Switchport um. Tritt der Fehler dort
+        ebenfalls auf, ist der Adapter defekt. Wenn alle LEDs weiter leuchten, gehen im Netzwerk Pakete
+        verloren.
+      - - >-
+          Wenn eine Verbindungs-LED immer wieder erlischt, lassen Sie den zugehörigen Netzwerkadapter von
+          einem Techniker reparieren.
+        - >-
+          Wenn alle LEDs weiter leuchten, melden Sie dem Techniker, dass das betroffene Netzwerk zwischen
+          den Knoten unterbrochen ist.
+        - Belassen Sie EVS1 auf dem fehlerfreien Knoten.
   survive:
-    title: "Der nächste Ausfall ist da, und die Benutzer haben Mail"
+    title: Serverausfall überstehen
     hints:
-      - "Sind beide Knoten aktiv, ist nichts mehr zu tun. Lassen Sie die Zeit laufen."
-      - "Prüfen Sie, ob von der Suche etwas übrig ist: ein angehaltener Knoten, ein gezogenes Kabel."
-      - - "Machen Sie das rückgängig, und schalten Sie EVS1 online, falls nötig."
+      - Wenn beide Knoten in Betrieb sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
+      - >-
+        Prüfen Sie, ob nach der Fehlersuche zum Beispiel noch ein Knoten angehalten oder ein Kabel abgezogen
+        ist.
+      - - Machen Sie verbliebene Änderungen rückgängig, und schalten Sie EVS1 bei Bedarf online.
 twists:
-  active-adapter: "Der öffentliche Adapter von NODE1 verlor alle paar Minuten die Verbindung."
-  passive-adapter: "Der öffentliche Adapter von NODE2 verlor alle paar Minuten die Verbindung."
-  private-frames: "Das private Netzwerk verlor alle paar Minuten sämtliche Pakete, obwohl die Verbindung stand."
-  public-frames: "Das öffentliche Netzwerk verlor alle paar Minuten die Pakete zwischen den Knoten, obwohl die Verbindung stand."
-  noise-path: "Einer von zwei Pfaden zu den Datenträgern war zwanzig Sekunden weg. Zu tun war nichts."
-  noise-dns: "Der DNS-Dienst wurde neu gestartet. Zu tun war nichts."
-  noise-router: "Der Router war fünfzehn Sekunden weg. Zu tun war nichts."
-  failure-power: "Der Knoten mit der Mail verlor beide Netzkabel."
-  failure-hang: "Windows stand auf dem Knoten mit der Mail still."
+  active-adapter: >-
+    Auf NODE1 verlor der Adapter für das öffentliche Netzwerk alle paar Minuten die Verbindung.
+  passive-adapter: >-
+    Auf NODE2 verlor der Adapter für das öffentliche Netzwerk alle paar Minuten die Verbindung.
+  private-frames: >-
+    Im privaten Netzwerk gingen alle paar Minuten sämtliche Pakete verloren, obwohl die physische Verbindung
+    bestand.
+  public-frames: >-
+    Im öffentlichen Netzwerk gingen alle paar Minuten die Pakete zwischen den Knoten verloren, obwohl die
+    physische Verbindung bestand.
+  noise-path: >-
+    Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
+  noise-dns: Der DNS-Dienst wurde neu gestartet. Ein Eingriff war nicht erforderlich.
+  noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
+  failure-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  failure-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
 tickets:
-  active-adapter: { from: "Petra Lang, Buchhaltung", says: "Da ist es wieder: Outlook hat die Verbindung verloren." }
-  passive-adapter: { from: "Tom, Ihr Kollege", says: "Mein Remotedesktop zu einem der Knoten reißt dauernd ab. Die Mail geht." }
-  private-frames: { from: "Tom, Ihr Kollege", says: "Wieder Warnungen, immer paarweise. Ich habe nachgesehen: Alle Lampen sind grün." }
-  public-frames: { from: "Tom, Ihr Kollege", says: "Wieder Warnungen, immer paarweise. Ich habe nachgesehen: Alle Lampen sind grün." }
-  noise-path: { from: "Speichergruppe", says: "Das Array hat einen Anschluss gemeldet und gleich darauf Entwarnung gegeben. Nur zur Kenntnis." }
-  noise-dns: { from: "Netzwerkgruppe", says: "Wir haben DNS neu gestartet, es dauerte vier Sekunden. Falls jemand fragt." }
-  noise-router: { from: "Jan Peters, Vertrieb", says: "Eben war kurz alles weg, auch das Internet. Lag das an Ihrem Mailserver?" }
-  failure-power: { from: "Ines Wolff, Vorstandsbüro", says: "Outlook versucht, eine Verbindung herzustellen." }
-  failure-hang: { from: "Ines Wolff, Vorstandsbüro", says: "Mein Outlook steht einfach. Keine Meldung, nichts." }
+  active-adapter:
+    from: Petra Lang, Buchhaltung
+    says: Outlook hat schon wieder die Verbindung verloren.
+  passive-adapter:
+    from: Tom, Ihr Kollege
+    says: >-
+      Meine Remotedesktopverbindung zu einem der Knoten bricht ständig ab. Outlook funktioniert aber.
+  private-frames:
+    from: Tom, Ihr Kollege
+    says: >-
+      Es gibt schon wieder Warnungen, immer paarweise. Ich habe nachgesehen, aber alle LEDs leuchten grün.
+  public-frames:
+    from: Tom, Ihr Kollege
+    says: >-
+      Es gibt schon wieder Warnungen, immer paarweise. Ich habe nachgesehen, aber alle LEDs leuchten grün.
+  noise-path:
+    from: Storage-Team
+    says: >-
+      Zur Information: Das Speichersystem hat kurz einen Portfehler gemeldet. Inzwischen ist wieder alles in
+      Ordnung.
+  noise-dns:
+    from: Netzwerkteam
+    says: >-
+      Falls jemand fragt: Wir haben gerade den DNS-Dienst neu gestartet. Das hat vier Sekunden gedauert.
+  noise-router:
+    from: Jan Peters, Vertrieb
+    says: >-
+      Gerade ging kurz gar nichts mehr, nicht einmal das Internet. Lag das an Ihrem Mailserver?
+  failure-power:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook versucht die ganze Zeit, eine Verbindung herzustellen.
+  failure-hang:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
 tempting:
-  restarts-both-nodes: "Beide Knoten nacheinander neu starten. Das schiebt die Mail hin und her, und der Fehler kommt trotzdem wieder."
+  restarts-both-nodes: >-
+    Wenn Sie die Knoten nacheinander neu starten, lösen Sie unnötige Failover aus. Die Störung tritt wenige
+    Minuten später trotzdem wieder auf.
 lessons:
-  - "Ein Paar aus 1123 und 1122 darf man übergehen. Dasselbe Paar alle paar Minuten ist ein Teil, das kaputtgeht."
-  - "„Jetzt geht es“ sagt nichts über einen Fehler, der kommt und geht. Das Protokoll hat die ganze Zeit zugesehen."
+  - >-
+    Ein einzelnes Ereignis 1123, auf das ein Ereignis 1122 folgt, können Sie ignorieren. Wiederholen sich
+    diese Ereignisse alle paar Minuten, ist eine Netzwerkkomponente defekt.
+  - >-
+    Ein erfolgreicher Test schließt eine sporadische Störung nicht aus. Werten Sie deshalb das
+    Ereignisprotokoll über einen längeren Zeitraum aus.

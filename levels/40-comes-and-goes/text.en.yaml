@@ -1,52 +1,95 @@
-title: "Comes and goes"
-summary: "Something fails every few minutes and works whenever you look. Tell it from the noise, and name the part."
+title: Diagnose an intermittent fault
+summary: >-
+  A fault appears every few minutes and then clears. Rule out unrelated warnings and identify the failing
+  component.
 briefing:
-  - "Wednesday, ten o’clock. The electricians have just left the server room. “We may have bumped into something”, one of them said, “but it all works.”"
-  - "If something comes and goes now, watch it more than once, then send the technician to the right part: each visit takes twenty minutes."
-  - "Tom suggests restarting both nodes, one after the other."
+  - >-
+    Situation: It is 10:00 AM on Wednesday, and the electricians have just left the server room. “We might
+    have bumped into something,” one of them said, “but it all seems to work.” Your colleague Tom suggests
+    restarting both nodes, one at a time.
+  - >-
+    Task: Watch for intermittent faults. Identify the failing component, and call a technician to repair it.
+  - >-
+    Constraints: Each technician visit takes 20 minutes, so observe the fault more than once before you call.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: "Exchange virtual server", value: "EVS1, 10.1.0.31, disk S" }
-  - { label: "Free outlets", value: "PDU-A, OUT4 to OUT8" }
-  - { label: "What you cannot reach", value: "Call a technician, below the pager" }
-  - { label: "Domain controller and DNS", value: "DC1, 10.1.0.10" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
+  - { label: On-site support, value: "Click “Call a technician” below the pager" }
+  - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
-    title: "What comes and goes is mended for good"
+    title: Fix the intermittent fault
     hints:
-      - "What happens once is noise. What does the System log of each node show again and again?"
-      - "Events 1123 and 1122 name the network. If a link goes dark meanwhile, move its cable to a free port of the switch: trouble that comes along is in the adapter. If all links stay up, frames are lost on the way."
-      - - "A link that goes dark: call a technician for that adapter of that node."
-        - "Links that stay up: call him for the network that is interrupted between the nodes."
-        - "Leave EVS1 on the node that works."
+      - >-
+        Ignore events that occur only once. Which events appear repeatedly in the System log on each node?
+      - >-
+        Events 1123 and 1122 identify the affected network. If a link light goes out during the fault, move
+        that cable to a free switch port. If the fault continues on the new port, the adapter is failing. If
+        all link lights stay on, the network is dropping frames.
+      - - If a link light keeps going out, call a technician to repair that network adapter.
+        - >-
+          If all link lights stay on, call a technician and report that the nodes cannot communicate over
+          the affected network.
+        - Leave EVS1 on the healthy node.
   survive:
-    title: "The next failure has come, and the users have mail"
+    title: Survive a server failure
     hints:
-      - "If both nodes are up, nothing is left to do. Let time pass."
-      - "Look whether something of your search is left over: a paused node, a cable that is out."
-      - - "Undo that, and bring EVS1 online if it is not."
+      - If both nodes are up, no further action is required. Wait for the failure.
+      - Check for changes left over from troubleshooting, such as a paused node or an unplugged cable.
+      - - Undo any leftover changes, and bring EVS1 online if necessary.
 twists:
-  active-adapter: "The public adapter of NODE1 lost its link every few minutes."
-  passive-adapter: "The public adapter of NODE2 lost its link every few minutes."
-  private-frames: "The private network lost all frames every few minutes, with its links up."
-  public-frames: "The public network lost the frames between the nodes every few minutes, with its links up."
-  noise-path: "One of two paths to the disks was away for twenty seconds. That needed no action."
-  noise-dns: "The DNS service was restarted. That needed no action."
-  noise-router: "The router was away for fifteen seconds. That needed no action."
-  failure-power: "The node with the mail lost both power cords."
-  failure-hang: "Windows stood still on the node with the mail."
+  active-adapter: The public network adapter in NODE1 lost its link every few minutes.
+  passive-adapter: The public network adapter in NODE2 lost its link every few minutes.
+  private-frames: >-
+    Every few minutes, the private network dropped all frames even though the links stayed up.
+  public-frames: >-
+    Every few minutes, the public network dropped all frames between the nodes even though the links stayed
+    up.
+  noise-path: One of the two storage paths was unavailable for 20 seconds. No action was required.
+  noise-dns: The DNS service was restarted. No action was required.
+  noise-router: The router was unavailable for 15 seconds. No action was required.
+  failure-power: The active node lost power because both power cords were unplugged.
+  failure-hang: Windows stopped responding on the active node.
 tickets:
-  active-adapter: { from: "Petra Lang, accounts", says: "There it is again: Outlook has lost its connection." }
-  passive-adapter: { from: "Tom, your colleague", says: "My remote desktop to one of the nodes keeps dropping. Mail is fine." }
-  private-frames: { from: "Tom, your colleague", says: "Warnings again, always in pairs. I have looked: every lamp is green." }
-  public-frames: { from: "Tom, your colleague", says: "Warnings again, always in pairs. I have looked: every lamp is green." }
-  noise-path: { from: "Storage team", says: "The array has reported a port, and then that all is well. Just so that you know." }
-  noise-dns: { from: "Network team", says: "We have restarted DNS, it took four seconds. In case anybody asks." }
-  noise-router: { from: "Jan Peters, sales", says: "Everything was gone for a moment, the web too. Was that your mail server?" }
-  failure-power: { from: "Ines Wolff, board office", says: "Outlook says it is trying to connect." }
-  failure-hang: { from: "Ines Wolff, board office", says: "My Outlook has frozen. No error, nothing." }
+  active-adapter:
+    from: Petra Lang, Accounting
+    says: Outlook just lost its connection again.
+  passive-adapter:
+    from: Tom, your colleague
+    says: >-
+      My Remote Desktop connection to one of the nodes keeps dropping. Email is fine, though.
+  private-frames:
+    from: Tom, your colleague
+    says: >-
+      I’m seeing more warnings, and they always come in pairs. I checked, and all the link lights are green.
+  public-frames:
+    from: Tom, your colleague
+    says: >-
+      I’m seeing more warnings, and they always come in pairs. I checked, and all the link lights are green.
+  noise-path:
+    from: Storage team
+    says: Just so you know, the array reported a port error, but it has already cleared.
+  noise-dns:
+    from: Network team
+    says: In case anyone asks, we just restarted DNS. It was down for four seconds.
+  noise-router:
+    from: Jan Peters, Sales
+    says: Everything went down for a moment, even the internet. Was that your mail server?
+  failure-power:
+    from: Ines Wolff, Executive Office
+    says: Outlook says it’s trying to connect.
+  failure-hang:
+    from: Ines Wolff, Executive Office
+    says: Outlook is frozen, and I’m not getting an error message.
 tempting:
-  restarts-both-nodes: "Restart both nodes, one after the other. That moves the mail around, and the fault is back at its next turn."
+  restarts-both-nodes: >-
+    Restarting the nodes one at a time causes unnecessary failovers, and the fault returns a few minutes
+    later.
 lessons:
-  - "One pair of 1123 and 1122 may be ignored. The same pair every few minutes is a part that is dying."
-  - "“It works now” says nothing about a fault that comes and goes. The log has watched all the time."
+  - >-
+    You can ignore a single event 1123 that is followed by event 1122. If these events recur every few
+    minutes, a network component is failing.
+  - >-
+    A successful test does not rule out an intermittent fault. Use the event log to see how the component
+    has behaved over time.

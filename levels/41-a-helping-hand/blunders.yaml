@@ -1,4 +1,4 @@
-# Mistakes that people make, and what must come of them.
+# Common mistakes and their expected results.
 blunders:
   - id: fails-over
     tempting: true
@@ -10,7 +10,7 @@ blunders:
         steps: [{ wait: 2m30s, do: { type: moveGroup, group: EVS1, to: NODE1 } }, { patience: 1m, do: { type: onlineGroup, group: EVS1 } }]
     expect: { outcome: won }
 
-  # His message is read, and nobody looks what he meant.
+  # Reads the colleague's message but does not check what was changed.
   - id: thanks-the-colleague
     leaveOut: [undo]
     expect: { outcome: lost, unmet: [survive] }

@@ -81,7 +81,7 @@ objectives:
     after: [cause]
 
 twists:
-  # Exchange runs on without the directory, but cannot start without it (F2-18, O-59).
+  # Exchange keeps running without Active Directory but cannot start without it (F2-18, O-59).
   - draw: 1
     from:
       - id: controller-cable
@@ -89,7 +89,7 @@ twists:
       - id: controller-power
         faults: [{ id: cause, kind: power, target: { kind: device, device: DC1 }, delay: [20s, 50s] }]
 
-  # When all is well again, somebody still wants to help.
+  # After the repair, a well-meaning colleague makes a change that prevents failover.
   - draw: 1
     from:
       - id: pauses
@@ -101,7 +101,7 @@ twists:
       - id: shuts-down
         colleagues: [{ id: colleague, do: { type: shutDownComputer, node: NODE2 }, delay: [3m, 5m], when: { kind: faultMended, fault: cause } }]
 
-  # What he has done shows now.
+  # A node failure tests whether the colleague's change was undone.
   - draw: 1
     from:
       - id: failure-power

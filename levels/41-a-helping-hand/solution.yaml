@@ -1,4 +1,4 @@
-# The cluster is left alone and the controller mended; then what the colleague has done is undone.
+# Repair the domain controller without touching the cluster, and then undo the colleague's change.
 steps:
   - { for: controller-cable, name: directory, untilFault: cause, wait: 5m, do: { type: connectCable, cableKind: lan, from: DC1/nic1, to: LAN-SW1/1 } }
   - { for: controller-power, name: directory, untilFault: cause, wait: 5m, do: { type: connectCable, cableKind: power, from: DC1/psu1, to: UPS-A/out2 } }

@@ -1,54 +1,101 @@
-title: "Gut gemeint"
-summary: "Einige kommen nicht an ihre Mail, der Cluster ist grün, und der neue Kollege hat dasselbe Kennwort wie Sie."
+title: Outlook-Anmeldung schlägt fehl
+summary: >-
+  Einige Benutzer können nicht auf ihr Postfach zugreifen, obwohl der Cluster keinen Fehler anzeigt. Ein
+  neuer Kollege mit Administratorrechten möchte unbedingt helfen.
 briefing:
-  - "Donnerstag, halb zwölf. Tom ist seit einer Woche bei Ihnen und seit gestern Administrator des Clusters."
-  - "„Wenn etwas mit der Mail ist, schalten wir einfach um“, sagt er. „Dafür ist er doch da.“"
-  - "Finden Sie die Ursache dessen, was die Leute melden. Und lesen Sie Toms Nachrichten: Er sagt nicht immer genau, was er getan hat."
+  - >-
+    Situation: Es ist Donnerstag, 11:30 Uhr. Tom gehört seit einer Woche zu Ihrem Team und ist seit gestern
+    Clusteradministrator. „Wenn Exchange Probleme macht, lösen wir einfach ein Failover aus“, sagt er.
+    „Dafür ist der Cluster doch da.“
+  - "Aufgabe: Ermitteln und beheben Sie die Ursache der Probleme, die die Benutzer melden."
+  - >-
+    Vorgaben: Lesen Sie Toms Nachrichten aufmerksam, denn er sagt nicht immer genau, was er geändert hat.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: "Virtueller Exchange-Server", value: "EVS1, 10.1.0.31, Datenträger S" }
-  - { label: "Freie Steckdosen", value: "PDU-A, OUT4 bis OUT8" }
-  - { label: "Woran Sie nicht kommen", value: "Techniker rufen, unter dem Pager" }
-  - { label: "Domänencontroller und DNS", value: "DC1, 10.1.0.10" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
+  - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
+  - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
+  - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
-    title: "Die Ursache der Beschwerden ist behoben"
+    title: Ursache der gemeldeten Probleme beheben
     hints:
-      - "Wer angemeldet ist, arbeitet weiter; wer neu kommt, bleibt draußen. Wer wird bei einer Anmeldung gefragt?"
-      - "Lesen Sie das Anwendungsprotokoll von NODE1, und pingen Sie den Domänencontroller an. Verschieben Sie EVS1 nicht: Ohne Verzeichnis kann er nicht starten."
-      - - "Sehen Sie sich DC1 im Rack an, vorn und hinten."
-        - "Stecken Sie ein, was fehlt. Mit Strom startet DC1 von selbst. Exchange sucht ihn alle fünf Minuten neu."
+      - >-
+        Bereits angemeldete Benutzer können weiterarbeiten, aber neue Anmeldungen schlagen fehl. Welcher
+        Server authentifiziert die Benutzer?
+      - >-
+        Prüfen Sie das Anwendungsprotokoll auf NODE1, und testen Sie mit ping die Verbindung zum
+        Domänencontroller. Verschieben Sie EVS1 nicht, und starten Sie ihn nicht neu, denn ohne Active
+        Directory lässt er sich nicht online schalten.
+      - - Prüfen Sie im Serverraum die Vorder- und Rückseite von DC1.
+        - >-
+          Schließen Sie das abgezogene Kabel wieder an. DC1 startet automatisch, sobald er mit Strom
+          versorgt wird. Exchange versucht alle fünf Minuten, die Verbindung wiederherzustellen.
   survive:
-    title: "Der nächste Ausfall ist da, und die Benutzer haben Mail"
+    title: Serverausfall überstehen
     hints:
-      - "Könnte NODE2 in diesem Augenblick übernehmen? Fragen Sie das nach jeder Nachricht von Tom."
-      - "Die Clusterverwaltung zeigt den Zustand der Knoten, die Eigenschaften einer Ressource deren mögliche Besitzer."
-      - - "Schalten Sie NODE2 ein, starten Sie seinen Clusterdienst oder setzen Sie ihn fort, je nachdem."
-        - "Beide Knoten müssen mögliche Besitzer von Disk S sein."
-        - "Schalten Sie EVS1 online, falls nötig."
+      - Prüfen Sie nach jeder Nachricht von Tom, ob ein Failover von EVS1 auf NODE2 noch möglich ist.
+      - >-
+        Prüfen Sie in der Clusterverwaltung den Status beider Knoten. Kontrollieren Sie dann in den
+        Eigenschaften der Ressourcen die möglichen Besitzer.
+      - - >-
+          Je nach Status müssen Sie NODE2 einschalten, den Clusterdienst starten oder „Knoten fortsetzen“
+          wählen.
+        - Stellen Sie sicher, dass beide Knoten mögliche Besitzer von Disk S sind.
+        - Schalten Sie EVS1 bei Bedarf online.
 twists:
-  controller-cable: "Das Netzwerkkabel des einzigen Domänencontrollers war herausgezogen."
-  controller-power: "Der einzige Domänencontroller verlor seinen Strom."
-  pauses: "Tom hielt NODE2 an; so übernimmt er keine Gruppe."
-  stops: "Tom beendete den Clusterdienst von NODE2."
-  pins: "Tom nahm NODE2 aus den möglichen Besitzern von Disk S."
-  shuts-down: "Tom fuhr NODE2 herunter, als er sich abmelden wollte."
-  failure-power: "Der Knoten mit der Mail verlor beide Netzkabel."
-  failure-hang: "Windows stand auf dem Knoten mit der Mail still."
-  failure-disk: "Der Knoten mit der Mail verlor den Datenträger mit Windows."
+  controller-cable: Das Netzwerkkabel des einzigen Domänencontrollers war abgezogen.
+  controller-power: Die Stromversorgung des einzigen Domänencontrollers fiel aus.
+  pauses: Tom hielt NODE2 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
+  stops: Tom beendete den Clusterdienst auf NODE2.
+  pins: Tom entfernte NODE2 als möglichen Besitzer von Disk S.
+  shuts-down: Tom fuhr NODE2 versehentlich herunter, statt sich abzumelden.
+  failure-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  failure-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  failure-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
 tickets:
-  controller-cable: { from: "Petra Lang, Buchhaltung", says: "Ich bin eben gekommen, und Outlook lässt mich nicht hinein. Die anderen hier arbeiten." }
-  controller-power: { from: "Jan Peters, Vertrieb", says: "Outlook fragt dauernd nach meinem Kennwort. Es ist das richtige!" }
-  pauses: { from: "Tom, Ihr Kollege", says: "Ich habe NODE2 in der Clusterverwaltung eine Pause gegönnt. Bin beim Essen!" }
-  stops: { from: "Tom, Ihr Kollege", says: "Ein Dienst auf NODE2 hat dauernd Warnungen geschrieben. Das tut er jetzt nicht mehr." }
-  pins: { from: "Tom, Ihr Kollege", says: "Ich habe dafür gesorgt, dass die Mailplatte bleibt, wo sie ist. Nichts zu danken." }
-  shuts-down: { from: "Tom, Ihr Kollege", says: "Ich habe mir den anderen Knoten angesehen und mich wieder abgemeldet. Hat ziemlich gedauert." }
-  failure-power: { from: "Ines Wolff, Vorstandsbüro", says: "Outlook versucht, eine Verbindung herzustellen." }
-  failure-hang: { from: "Ines Wolff, Vorstandsbüro", says: "Mein Outlook steht einfach. Keine Meldung, nichts." }
-  failure-disk: { from: "Ines Wolff, Vorstandsbüro", says: "Geht es nur mir so, oder ist die Mail weg?" }
+  controller-cable:
+    from: Petra Lang, Buchhaltung
+    says: >-
+      Ich bin gerade ins Büro gekommen und kann mich nicht bei Outlook anmelden. Bei allen anderen hier
+      funktioniert es.
+  controller-power:
+    from: Jan Peters, Vertrieb
+    says: Outlook fragt ständig nach meinem Kennwort, obwohl ich es richtig eingebe!
+  pauses:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe NODE2 in der Clusterverwaltung eine Pause gegönnt. Ich gehe jetzt etwas essen!
+  stops:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ein Dienst auf NODE2 hat ständig Warnungen protokolliert. Ich habe dafür gesorgt, dass das aufhört.
+  pins:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe dafür gesorgt, dass der Exchange-Datenträger bleibt, wo er ist. Gern geschehen!
+  shuts-down:
+    from: Tom, Ihr Kollege
+    says: >-
+      Ich habe mir kurz den anderen Knoten angesehen. Das Abmelden hat ungewöhnlich lange gedauert.
+  failure-power:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook versucht die ganze Zeit, eine Verbindung herzustellen.
+  failure-hang:
+    from: Ines Wolff, Vorstandsbüro
+    says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
+  failure-disk:
+    from: Ines Wolff, Vorstandsbüro
+    says: Liegt es an mir, oder ist der Mailserver ausgefallen?
 tempting:
-  fails-over: "EVS1 auf den anderen Knoten verschieben. Ohne Verzeichnis startet er nirgends: Aus dem Ärger weniger wird ein Ausfall für alle."
+  fails-over: >-
+    Wenn Sie EVS1 auf den anderen Knoten verschieben, weitet sich die Störung auf alle Benutzer aus. Ohne
+    Active Directory kann EVS1 auf keinem Knoten starten.
 lessons:
-  - "Exchange fragt einen verlorenen Domänencontroller alle fünf Minuten neu an. Bis dahin bleibt draußen, wer neu kommt, auch nach der Reparatur."
-  - "Exchange, das läuft, verkraftet einen fehlenden Domänencontroller eine Weile. Exchange, das starten muss, nicht."
-  - "Bei einer Störung ändert einer etwas, und die anderen sagen vorher, was sie vorhaben."
+  - >-
+    Exchange versucht alle fünf Minuten, einen ausgefallenen Domänencontroller zu erreichen. Auch nach der
+    Reparatur schlagen neue Anmeldungen daher bis zum nächsten Versuch fehl.
+  - Ohne Domänencontroller kann Exchange eine Zeit lang weiterlaufen, aber nicht starten.
+  - >-
+    Während einer Störung sollte nur eine Person für Änderungen zuständig sein. Alle anderen stimmen
+    geplante Eingriffe vorher mit ihr ab.

@@ -1,54 +1,95 @@
-title: "A helping hand"
-summary: "Some people cannot get at their mail, the cluster is green, and the new colleague has the same password as you."
+title: Some Outlook users cannot connect
+summary: >-
+  Some users cannot access their mailboxes, although the cluster looks healthy. A new colleague with
+  administrator rights is eager to help.
 briefing:
-  - "Thursday, half past eleven. Tom has been with you for a week, and since yesterday he is an administrator of the cluster."
-  - "“If anything is wrong with the mail, we just fail over”, he says. “That is what it is for.”"
-  - "Find the cause of what people report. And read Tom’s messages: he does not always say exactly what he has done."
+  - >-
+    Situation: It is 11:30 AM on Thursday. Tom joined your team a week ago and became a cluster
+    administrator yesterday. “If anything goes wrong with email, we’ll just fail over,” he says. “That’s
+    what the cluster is for.”
+  - "Task: Find and fix the cause of the problems that users report."
+  - >-
+    Constraints: Read Tom’s messages carefully, because he does not always say exactly what he has changed.
 plan:
-  - { label: "Cluster", value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: "Exchange virtual server", value: "EVS1, 10.1.0.31, disk S" }
-  - { label: "Free outlets", value: "PDU-A, OUT4 to OUT8" }
-  - { label: "What you cannot reach", value: "Call a technician, below the pager" }
-  - { label: "Domain controller and DNS", value: "DC1, 10.1.0.10" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
+  - { label: On-site support, value: "Click “Call a technician” below the pager" }
+  - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
-    title: "The cause of the complaints is mended"
+    title: Fix the cause of the reported problems
     hints:
-      - "Whoever is logged on works on; whoever comes new does not get in. Who is asked at a log-on?"
-      - "Read the Application log of NODE1, and ping the domain controller. Do not move or restart EVS1: it cannot start without the directory."
-      - - "Look at DC1 in the rack, front and back."
-        - "Plug in what is out. DC1 starts by itself when it has power. Exchange looks for it again every five minutes."
+      - >-
+        Users who are already logged on can keep working, but new logons fail. Which server authenticates
+        users?
+      - >-
+        Check the Application log on NODE1, and ping the domain controller. Do not move or restart EVS1,
+        because it cannot start without Active Directory.
+      - - In the rack room, inspect the front and back of DC1.
+        - >-
+          Reconnect the unplugged cable. DC1 starts automatically when power is restored, and Exchange tries
+          to reconnect to it every five minutes.
   survive:
-    title: "The next failure has come, and the users have mail"
+    title: Survive a server failure
     hints:
-      - "Could NODE2 take over at this moment? Ask again after each message from Tom."
-      - "Cluster Administrator shows the state of each node, and the properties of a resource its possible owners."
-      - - "Switch NODE2 on, start its Cluster service or resume it, whichever it needs."
-        - "Both nodes have to be possible owners of Disk S."
-        - "Bring EVS1 online if it is not."
+      - After each message from Tom, check whether EVS1 can still fail over to NODE2.
+      - >-
+        In Cluster Administrator, check the state of each node. Then check the possible owners in the
+        properties of each resource.
+      - - Depending on the state of NODE2, turn it on, start its Cluster service, or resume it.
+        - Make sure that both nodes are possible owners of Disk S.
+        - If EVS1 is offline, bring it online.
 twists:
-  controller-cable: "The network cable of the only domain controller came out."
-  controller-power: "The only domain controller lost its power."
-  pauses: "Tom paused NODE2, which takes no group then."
-  stops: "Tom stopped the Cluster service of NODE2."
-  pins: "Tom took NODE2 from the possible owners of Disk S."
-  shuts-down: "Tom shut NODE2 down when he meant to log off."
-  failure-power: "The node with the mail lost both power cords."
-  failure-hang: "Windows stood still on the node with the mail."
-  failure-disk: "The node with the mail lost the disk with Windows."
+  controller-cable: The network cable was unplugged from the only domain controller.
+  controller-power: The only domain controller lost power.
+  pauses: Tom paused NODE2, so no groups could fail over to it.
+  stops: Tom stopped the Cluster service on NODE2.
+  pins: Tom removed NODE2 from the possible owners of Disk S.
+  shuts-down: Tom accidentally shut down NODE2 instead of logging off.
+  failure-power: The active node lost power because both power cords were unplugged.
+  failure-hang: Windows stopped responding on the active node.
+  failure-disk: The system disk in the active node failed.
 tickets:
-  controller-cable: { from: "Petra Lang, accounts", says: "I have just come in, and Outlook does not let me in. The others here are working." }
-  controller-power: { from: "Jan Peters, sales", says: "Outlook keeps asking for my password. It is the right one!" }
-  pauses: { from: "Tom, your colleague", says: "I have given NODE2 a rest in Cluster Administrator. Off to lunch!" }
-  stops: { from: "Tom, your colleague", says: "A service on NODE2 kept writing warnings. It has stopped doing that." }
-  pins: { from: "Tom, your colleague", says: "I have seen to it that the mail disk stays where it is. No need to thank me." }
-  shuts-down: { from: "Tom, your colleague", says: "I had a look at the other node and logged off again. It took rather long." }
-  failure-power: { from: "Ines Wolff, board office", says: "Outlook says it is trying to connect." }
-  failure-hang: { from: "Ines Wolff, board office", says: "My Outlook has frozen. No error, nothing." }
-  failure-disk: { from: "Ines Wolff, board office", says: "Is it only me, or is the mail gone?" }
+  controller-cable:
+    from: Petra Lang, Accounting
+    says: >-
+      I just got to the office, and I can’t log on to Outlook. It’s working for everyone else here.
+  controller-power:
+    from: Jan Peters, Sales
+    says: Outlook keeps asking for my password, and I know I’m typing it correctly!
+  pauses:
+    from: Tom, your colleague
+    says: >-
+      I was in Cluster Administrator and thought NODE2 could use a break. I’m off to get something to eat!
+  stops:
+    from: Tom, your colleague
+    says: A service on NODE2 kept logging warnings, so I took care of it.
+  pins:
+    from: Tom, your colleague
+    says: I made sure the Exchange disk stays where it is. You’re welcome!
+  shuts-down:
+    from: Tom, your colleague
+    says: I took a quick look at the other node. Logging off took a lot longer than usual.
+  failure-power:
+    from: Ines Wolff, Executive Office
+    says: Outlook says it’s trying to connect.
+  failure-hang:
+    from: Ines Wolff, Executive Office
+    says: Outlook is frozen, and I’m not getting an error message.
+  failure-disk:
+    from: Ines Wolff, Executive Office
+    says: Is it just me, or is email down?
 tempting:
-  fails-over: "Move EVS1 to the other node. Without the directory it starts nowhere: trouble for a few becomes an outage for all."
+  fails-over: >-
+    Moving EVS1 to the other node turns a problem for a few users into an outage for everyone. Without
+    Active Directory, EVS1 cannot start on either node.
 lessons:
-  - "Exchange tries a lost domain controller again every five minutes. Until then newcomers stay out, also after the repair."
-  - "Exchange that runs bears a missing domain controller for a while. Exchange that has to start does not."
-  - "During an incident one person changes things, and the others say beforehand what they mean to do."
+  - >-
+    Exchange tries to reconnect to an unavailable domain controller every five minutes. Even after the
+    repair, new logons fail until the next attempt.
+  - >-
+    Exchange can keep running for a while without a domain controller, but it cannot start without one.
+  - >-
+    During an incident, put one person in charge of changes. All other administrators should check with that
+    person before they act.
