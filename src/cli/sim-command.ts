@@ -118,8 +118,8 @@ function addReferenceCommands(sim: Command, invocation: Invocation): void {
     });
   sim
     .command('fact')
-    .description('Explain a fact and list its tests.')
-    .argument('[ids...]', 'ids such as P-16, or a letter for all its facts (default: list the letters)')
+    .description("Show a fact's statement, confidence, public sources and tests.")
+    .argument('[ids...]', 'fact IDs such as P-16, or prefixes such as P (default: list the prefixes)')
     .action(async (ids: string[]) => {
       const { fact } = await import('./coverage/fact.ts');
       invocation.exitCode = fact(ids, invocation.output);

@@ -1,88 +1,81 @@
 import { existsSync } from 'node:fs';
-import { err, ok, type Result } from '#kernel';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsage } from '../output.ts';
-import { FAMILIES, provableTitles as titles } from './fact-titles.ts';
-import { findProofs, type Proofs } from './find-proofs.ts';
+import { coreFacts, SUBJECTS } from './fact-catalog.ts';
+import { findTests, TEST_FOLDER, type TestsByFact } from './find-tests.ts';
 import reasons from './reasons.json' with { type: 'json' };
 
-/** What is known of one id: where it is proved, or why it cannot be. Without either it is missing. */
-export interface IdCoverage {
+/** One entry in the output of `sim coverage --json`. */
+export interface FactCoverage {
   readonly id: string;
+  /** The tests and scenarios that cite the fact. */
   readonly proofs: readonly string[];
+  /** The reason why an untested fact is exempt. */
   readonly reason: string | null;
 }
 
-const TEST_FOLDER = 'test';
+const SUBJECT_WIDTH = 30;
 
-/** `coverage`: which behaviour case or test proves each id of the domain. Exit 0 none is missing, 1 some are, 2 bad input. */
+/** Runs `sim coverage`. Returns 1 if a core fact has neither a test nor an exemption. */
 export function coverage({ json }: JsonOption, output: Output): number {
-  const proofs = proofsHere(output);
-  if (!proofs.ok) return proofs.error;
-  const list = coverageOf(titles, reasons, proofs.value);
+  if (!existsSync(TEST_FOLDER))
+    return reportUsage(output, {
+      message: `The "${TEST_FOLDER}" folder was not found.`,
+      remedy: 'Run this command from the root of the source repository.',
+    });
+  const tests = findTests();
+  if (!tests.ok) return reportLevelErrors(output, tests.error);
+  const list = coverageOf(Object.keys(coreFacts), reasons, tests.value);
   if (json) output.line(JSON.stringify(list, null, 2));
-  else for (const line of tableOf(list, titles)) output.line(line);
+  else for (const line of reportLines(list)) output.line(line);
   return list.some(isMissing) ? exitCodes.notWon : exitCodes.ok;
 }
 
-/** The proofs among the tests of this folder. Where they cannot be read it says why; the error is the exit code. */
-export function proofsHere(output: Output): Result<Proofs, number> {
-  if (!existsSync(TEST_FOLDER))
-    return err(
-      reportUsage(output, {
-        message: `There is no folder "${TEST_FOLDER}" here.`,
-        remedy: 'Run this in the folder of the project.',
-      }),
-    );
-  const proofs = findProofs(TEST_FOLDER);
-  return proofs.ok ? ok(proofs.value) : err(reportLevelErrors(output, proofs.error));
-}
-
-/** Joins ids, reasons and proofs. A reason is only told where there is no proof. */
+/** Matches facts with their tests. An exemption is reported only for a fact that has no tests. */
 export function coverageOf(
-  ids: Readonly<Record<string, string>>,
-  why: Readonly<Record<string, string>>,
-  found: Proofs,
-): readonly IdCoverage[] {
-  return Object.keys(ids).map((id) => {
-    const proofs = found.get(id) ?? [];
-    return { id, proofs, reason: proofs.length > 0 ? null : (why[id] ?? null) };
+  ids: readonly string[],
+  exemptions: Readonly<Record<string, string>>,
+  tests: TestsByFact,
+): readonly FactCoverage[] {
+  return ids.map((id) => {
+    const proofs = tests.get(id) ?? [];
+    return { id, proofs, reason: proofs.length > 0 ? null : (exemptions[id] ?? null) };
   });
 }
 
-const isMissing = ({ proofs, reason }: IdCoverage): boolean => proofs.length === 0 && reason === null;
+const isMissing = ({ proofs, reason }: FactCoverage): boolean => proofs.length === 0 && reason === null;
 
-function tableOf(list: readonly IdCoverage[], ids: Readonly<Record<string, string>>): readonly string[] {
+function reportLines(list: readonly FactCoverage[]): readonly string[] {
   const lines = list.flatMap((row) => {
-    const [first = row.reason === null ? 'MISSING' : `no proof: ${row.reason}`, ...more] = row.proofs;
+    const [first = row.reason === null ? 'MISSING' : `Exempt: ${row.reason}`, ...more] = row.proofs;
     return [
-      `${row.id.padEnd(6)}${ids[row.id] ?? ''}`,
+      `${row.id.padEnd(6)}${coreFacts[row.id]?.title ?? ''}`,
       `${' '.repeat(8)}${first}`,
       ...more.map((proof) => `${' '.repeat(8)}${proof}`),
     ];
   });
-  return [...lines, '', ...countLines(list), ...missingLines(list)];
+  return [...lines, '', ...summaryLines(list), ...missingLines(list)];
 }
 
-function countLines(list: readonly IdCoverage[]): readonly string[] {
-  const row = (name: string, of: readonly IdCoverage[]): string =>
+function summaryLines(list: readonly FactCoverage[]): readonly string[] {
+  const row = (name: string, facts: readonly FactCoverage[]): string =>
     [
-      name.padEnd(12),
-      String(of.length).padStart(5),
-      String(of.filter(({ proofs }) => proofs.length > 0).length).padStart(8),
-      String(of.filter(({ reason }) => reason !== null).length).padStart(8),
-      String(of.filter(isMissing).length).padStart(8),
+      name.padEnd(SUBJECT_WIDTH),
+      String(facts.length).padStart(5),
+      String(facts.filter(({ proofs }) => proofs.length > 0).length).padStart(8),
+      String(facts.filter(({ reason }) => reason !== null).length).padStart(8),
+      String(facts.filter(isMissing).length).padStart(8),
     ].join('');
   return [
-    `${''.padEnd(12)}${'ids'.padStart(5)}${'proved'.padStart(8)}${'reason'.padStart(8)}${'missing'.padStart(8)}`,
-    ...Object.entries(FAMILIES).flatMap(([letter, name]) => {
-      const ofFamily = list.filter(({ id }) => id.startsWith(`${letter}-`));
-      return ofFamily.length === 0 ? [] : [row(`${letter} ${name}`, ofFamily)];
+    `${''.padEnd(SUBJECT_WIDTH)}${'facts'.padStart(5)}${'tested'.padStart(8)}${'exempt'.padStart(8)}${'missing'.padStart(8)}`,
+    ...Object.entries(SUBJECTS).flatMap(([prefix, name]) => {
+      const facts = list.filter(({ id }) => id.startsWith(`${prefix}-`));
+      return facts.length === 0 ? [] : [row(`${prefix} ${name}`, facts)];
     }),
     row('all', list),
   ];
 }
 
-function missingLines(list: readonly IdCoverage[]): readonly string[] {
+function missingLines(list: readonly FactCoverage[]): readonly string[] {
   const missing = list.filter(isMissing).map(({ id }) => id);
-  return missing.length === 0 ? [] : ['', `Neither proof nor reason: ${missing.join(' ')}`];
+  return missing.length === 0 ? [] : ['', `Facts without a test or an exemption: ${missing.join(' ')}`];
 }

@@ -1,41 +1,69 @@
-import { exitCodes, type Output, reportUsage } from '../output.ts';
-import { proofsHere } from './coverage.ts';
-import { FAMILIES, factTitles } from './fact-titles.ts';
+import { existsSync } from 'node:fs';
+import { Help } from 'commander';
+import { exitCodes, type Output, reportLevelErrors, reportUsage } from '../output.ts';
+import { allFacts, CONFIDENCE_LABELS, type Fact, SUBJECTS } from './fact-catalog.ts';
+import { findTests, SCENARIO_FOLDER, type TestsByFact } from './find-tests.ts';
+import { formatSource } from './public-sources.ts';
 import reasons from './reasons.json' with { type: 'json' };
 
-const why: Readonly<Record<string, string>> = reasons;
+const exemptions: Readonly<Record<string, string>> = reasons;
+const LABEL_WIDTH = 14;
+const TEXT_WIDTH = 86;
 
-/** `fact`: what an id such as P-16 means and which tests prove it; of a letter all titles; of nothing the letters. */
-export function fact(words: readonly string[], output: Output): number {
-  const wanted = words.map(spelling);
-  const unknown = wanted.find((id) => !Object.hasOwn(FAMILIES, id) && !Object.hasOwn(factTitles, id));
+/** Runs `sim fact`. An ID prints a fact, a prefix lists its titles, and no argument lists the prefixes. */
+export function fact(args: readonly string[], output: Output): number {
+  const requested = args.map(normalizeId);
+  const unknown = requested.find((id) => !Object.hasOwn(SUBJECTS, id) && !Object.hasOwn(allFacts, id));
   if (unknown !== undefined)
     return reportUsage(output, {
-      message: `There is no fact "${unknown}".`,
-      remedy: `Write an id such as P-16, or a letter for all of its facts: ${Object.keys(FAMILIES).join(' ')}.`,
+      message: `Unknown fact "${unknown}".`,
+      remedy: `Specify an ID such as P-16, or one of these prefixes: ${Object.keys(SUBJECTS).join(' ')}.`,
     });
-  if (wanted.length === 0)
-    for (const [letter, name] of Object.entries(FAMILIES)) output.line(`${letter}  ${name}`);
-  for (const letter of wanted.filter((id) => Object.hasOwn(FAMILIES, id)))
-    for (const [id, title] of Object.entries(factTitles))
-      if (id.startsWith(`${letter}-`)) output.line(titleLine(id, title));
-  const ids = wanted.filter((id) => Object.hasOwn(factTitles, id));
-  return ids.length === 0 ? exitCodes.ok : tellProofs(ids, output);
+  if (requested.length === 0)
+    for (const [prefix, name] of Object.entries(SUBJECTS)) output.line(`${prefix.padEnd(3)}${name}`);
+  for (const prefix of requested.filter((id) => Object.hasOwn(SUBJECTS, id)))
+    for (const [id, { title }] of Object.entries(allFacts))
+      if (id.startsWith(`${prefix}-`)) output.line(titleLine(id, title));
+  const ids = requested.filter((id) => Object.hasOwn(allFacts, id));
+  return ids.length === 0 ? exitCodes.ok : printFacts(ids, output);
 }
 
-/** `p-16` and `E-39A` as the code writes them. */
-const spelling = (word: string): string =>
-  word.toLowerCase().replace(/^(?:gx|.)/, (family) => family.toUpperCase());
+/** IDs have an uppercase prefix and a lowercase suffix, as in `E-39a`. */
+const normalizeId = (id: string): string =>
+  id.toLowerCase().replace(/^(?:gx|.)/, (prefix) => prefix.toUpperCase());
 
 const titleLine = (id: string, title: string): string => `${id.padEnd(6)}${title}`;
 
-function tellProofs(ids: readonly string[], output: Output): number {
-  const proofs = proofsHere(output);
-  if (!proofs.ok) return proofs.error;
-  for (const id of ids) {
-    output.line(titleLine(id, factTitles[id] ?? ''));
-    const none = `no proof: ${why[id] ?? 'no test cites it'}`;
-    for (const proof of proofs.value.get(id) ?? [none]) output.line(`        ${proof}`);
+function printFacts(ids: readonly string[], output: Output): number {
+  // The installed package includes the facts but not the tests.
+  const tests = existsSync(SCENARIO_FOLDER) ? findTests() : null;
+  if (tests !== null && !tests.ok) return reportLevelErrors(output, tests.error);
+  for (const [index, id] of ids.entries()) {
+    const entry = allFacts[id];
+    if (entry === undefined) continue;
+    if (index > 0) output.line('');
+    for (const line of factLines(id, entry)) output.line(line);
+    if (tests !== null) for (const line of testLines(id, tests.value)) output.line(line);
   }
   return exitCodes.ok;
 }
+
+function factLines(id: string, { title, statement, confidence, sources, note }: Fact): readonly string[] {
+  const labels = confidence.map((key) => CONFIDENCE_LABELS[key]).join('; ');
+  const citations = sources.length > 0 ? sources.map(formatSource) : ['No public source is recorded.'];
+  return [
+    titleLine(id, title),
+    ...field('Statement', wrap(statement)),
+    ...field('Confidence', wrap(confidence.length > 1 ? `mixed (${labels})` : labels)),
+    ...citations.flatMap((citation) => field('Source', wrap(citation))),
+    ...(note === undefined ? [] : field('Note', wrap(note))),
+  ];
+}
+
+const testLines = (id: string, tests: TestsByFact): readonly string[] =>
+  field('Tests', tests.get(id) ?? wrap(`None. ${exemptions[id] ?? 'This fact is not cited in any test.'}`));
+
+const field = (label: string, lines: readonly string[]): readonly string[] =>
+  lines.map((line, index) => (index === 0 ? `  ${label}:` : '').padEnd(LABEL_WIDTH) + line);
+
+const wrap = (text: string): readonly string[] => new Help().boxWrap(text, TEXT_WIDTH).split('\n');

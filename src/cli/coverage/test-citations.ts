@@ -1,23 +1,23 @@
-/** An id of the domain that a test names, with the title of that test. */
+/** A fact ID and the title of the test that cites it. */
 export interface Citation {
   readonly id: string;
   readonly title: string;
 }
 
-interface Piece {
+interface Token {
   readonly kind: 'text' | 'comment';
   readonly content: string;
   readonly from: number;
 }
 
 /**
- * The ids that a file of tests names in titles, and in comments inside of tests. Ids in other text prove nothing (they may be
- * data), nor do comments above the first test, or tests that are skipped. Of a range only its two ends count.
+ * Finds fact IDs in test titles and comments. Ignores other strings, comments before the first test, and
+ * skipped tests. For a range of IDs, only the first and last are counted.
  */
 export function citationsIn(source: string): readonly Citation[] {
   const citations: Citation[] = [];
   let title: string | null = null;
-  for (const { kind, content, from } of piecesOf(source)) {
+  for (const { kind, content, from } of tokenize(source)) {
     if (kind === 'text') {
       const call = callBefore(source, from);
       if (call === null) continue;
@@ -28,9 +28,9 @@ export function citationsIn(source: string): readonly Citation[] {
   return citations;
 }
 
-const idsIn = (text: string): readonly string[] => text.match(/\b(?:GX|[A-Z])-\d+[a-z]?\b/g) ?? [];
+const idsIn = (text: string): readonly string[] => text.match(/\b(?:GX|F2|[A-Z])-\d+[a-z]?\b/g) ?? [];
 
-/** Whether the text at this place is the title of a test: first thing in the brackets of `it`, or of what `it.each(…)` gives. */
+/** Classifies the call whose first argument starts at `from`. Returns null if it is not a test call. */
 function callBefore(source: string, from: number): 'test' | 'skipped' | null {
   const before = source.slice(Math.max(0, from - 200), from).trimEnd();
   const direct = /(?:^|[^\w.$])(?:it|test|describe)((?:\.\w+)*)(?:<[^()]*>)?\($/.exec(before);
@@ -41,12 +41,15 @@ function callBefore(source: string, from: number): 'test' | 'skipped' | null {
   return /\)\s*\($/.test(before) ? 'test' : null;
 }
 
-/** One alternative for each thing in whose inside quotes and slashes mean nothing. A regular expression follows a sign, a division does not. */
-const PIECES =
+/**
+ * Matches comments, strings and regular expressions, so that quotes and slashes inside them are skipped.
+ * A slash starts a regular expression only after an operator or punctuation.
+ */
+const TOKENS =
   /\/\/(?<line>.*)|\/\*(?<block>[\s\S]*?)\*\/|'(?<single>(?:\\.|[^'\\\n])*)'|"(?<double>(?:\\.|[^"\\\n])*)"|`(?<template>(?:\\.|[^`\\])*)`|(?<=[(,=:[!&|?{};>]\s*)\/(?![/*])(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\\n[])+\//g;
 
-function* piecesOf(source: string): Generator<Piece> {
-  for (const match of source.matchAll(PIECES)) {
+function* tokenize(source: string): Generator<Token> {
+  for (const match of source.matchAll(TOKENS)) {
     const { line, block, single, double, template } = match.groups ?? {};
     const comment = line ?? block;
     const text = single ?? double ?? template;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { coverageOf } from '../../../src/cli/coverage/coverage.ts';
-import titles from '../../../src/cli/coverage/domain-ids.json' with { type: 'json' };
+import { coreFacts } from '../../../src/cli/coverage/fact-catalog.ts';
 import reasons from '../../../src/cli/coverage/reasons.json' with { type: 'json' };
 import { citationsIn } from '../../../src/cli/coverage/test-citations.ts';
 import { runCli } from '../../../src/cli/run.ts';
@@ -15,10 +15,10 @@ async function sim(...words: readonly string[]) {
   return { code, out: out.join('\n'), errors: errors.join('\n') };
 }
 
-describe('what a file of tests cites', () => {
+describe('citationsIn', () => {
   const ids = (source: string) => citationsIn(source).map(({ id, title }) => `${id} ${title}`);
 
-  it('counts titles and comments inside of tests, each with its test', () => {
+  it('attributes IDs in titles and comments to their tests', () => {
     const source = `
       // Above all tests (A-1).
       describe('nodes (A-2)', () => {
@@ -36,7 +36,7 @@ describe('what a file of tests cites', () => {
     ]);
   });
 
-  it('does not count tests that are skipped, nor text that is data', () => {
+  it('ignores skipped tests and data strings', () => {
     expect(ids(`it.skip('A-1', () => { /* A-2 */ });`)).toEqual([]);
     expect(ids(`it('x', () => { expect(name).toBe('A-3'); say('A-4 // A-5'); });`)).toEqual([]);
   });
@@ -50,8 +50,8 @@ describe('coverage', async () => {
   }[];
   const of = (id: string) => list.find((row) => row.id === id);
 
-  it('lists each id once, in the order of the reference', () => {
-    expect(list.map(({ id }) => id)).toEqual(Object.keys(titles));
+  it('lists each core fact once, in catalog order', () => {
+    expect(list.map(({ id }) => id)).toEqual(Object.keys(coreFacts));
     for (const [letter, last] of Object.entries({
       N: 36,
       R: 59,
@@ -70,7 +70,7 @@ describe('coverage', async () => {
     expect(list).toHaveLength(496);
   });
 
-  it('finds cases by their name and by what they cite, and tests by their title', () => {
+  it('finds citations in scenario names, cites fields and test titles', () => {
     expect(of('N-7')?.proofs).toContain('test/scenarios/nodes.yaml: N-7-paused-node-is-no-target');
     expect(of('P-22')?.proofs).toContain('test/scenarios/nodes.yaml: N-7-paused-node-is-no-target');
     expect(of('R-57')?.proofs).toContain(
@@ -78,13 +78,13 @@ describe('coverage', async () => {
     );
   });
 
-  it('gives reasons only for ids that exist, and only where nothing proves them', () => {
-    expect(Object.keys(titles)).toEqual(expect.arrayContaining(Object.keys(reasons)));
+  it('reports exemptions only for known facts that have no tests', () => {
+    expect(Object.keys(coreFacts)).toEqual(expect.arrayContaining(Object.keys(reasons)));
     for (const { proofs, reason } of list) expect(proofs.length === 0 || reason === null).toBe(true);
     expect(of('Q-26')).toMatchObject({ proofs: [], reason: expect.stringContaining('Windows 2000') });
   });
 
-  it('ends with 0 only when each id has a proof or a reason, and names the others', async () => {
+  it('exits with 0 only if every fact is tested or exempt, and lists any that are not', async () => {
     const missing = list.filter(({ proofs, reason }) => proofs.length === 0 && reason === null);
     const { code, out, errors } = await sim();
     expect([code, errors]).toEqual([missing.length === 0 ? 0 : 1, '']);
@@ -92,8 +92,8 @@ describe('coverage', async () => {
     expect(out).toMatch(/^all +496 +\d+ +\d+ +\d+$/m);
   });
 
-  it('tells proof, reason and neither apart', () => {
-    const rows = coverageOf({ a: 'A', b: 'B', c: 'C' }, { a: 'why', b: 'why' }, new Map([['a', ['x']]]));
+  it('distinguishes tested, exempt and missing facts', () => {
+    const rows = coverageOf(['a', 'b', 'c'], { a: 'why', b: 'why' }, new Map([['a', ['x']]]));
     expect(rows).toEqual([
       { id: 'a', proofs: ['x'], reason: null },
       { id: 'b', proofs: [], reason: 'why' },
@@ -101,7 +101,7 @@ describe('coverage', async () => {
     ]);
   });
 
-  it('refuses words that it does not know with 2', async () => {
+  it('exits with 2 for unknown arguments', async () => {
     expect(await sim('N-1')).toMatchObject({ code: 2, out: '' });
     expect(await sim('--all')).toMatchObject({ code: 2, out: '' });
   });

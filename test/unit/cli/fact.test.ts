@@ -1,6 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
-import { FAMILIES, factTitles } from '../../../src/cli/coverage/fact-titles.ts';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { allFacts, CONFIDENCE_LABELS, SUBJECTS } from '../../../src/cli/coverage/fact-catalog.ts';
+import { publicSources } from '../../../src/cli/coverage/public-sources.ts';
 import { runCli } from '../../../src/cli/run.ts';
 
 async function fact(...words: readonly string[]) {
@@ -10,63 +14,119 @@ async function fact(...words: readonly string[]) {
     line: (text) => out.push(text),
     error: (text) => errors.push(text),
   });
-  return { code, out, errors: errors.join('\n') };
+  return { code, out, text: out.join(' ').replaceAll(/\s+/g, ' '), errors: errors.join('\n') };
 }
 
-/** Looks like a fact and is none: a path of a drawing, examples of what there is not. */
-const OTHER = ['M-10', 'N-0', 'P-99'];
-/** Its examples cite ids that nobody has. */
+const DATA_FOLDER = 'src/cli/coverage';
+/** These resemble fact IDs but are SVG path data or deliberately invalid examples. */
+const NOT_FACTS = ['M-10', 'N-0', 'P-99'];
+/** The fixtures in this file cite fictitious IDs. */
 const EXAMPLES = 'test/unit/cli/coverage.test.ts';
 
-/** Every id under a folder with a file that cites it. */
+/** Lists every cited ID in a folder, paired with the file that cites it. */
 function citedIn(folder: string): readonly (readonly [id: string, file: string])[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(tsx?|yaml|md)$/.test(name))
     .map((name) => `${folder}/${name}`)
+    .filter(
+      (file) => /\.(tsx?|yaml|md)$/.test(file) || (file.startsWith(DATA_FOLDER) && file.endsWith('.json')),
+    )
     .filter((file) => file !== EXAMPLES)
     .flatMap((file) =>
-      [...readFileSync(file, 'utf8').matchAll(/(?<![\w-])(?:GX|[A-Z])-\d+[a-z]?(?![\w-])/g)].map(
+      [...readFileSync(file, 'utf8').matchAll(/(?<![\w-])(?:GX|F2|[A-Z])-\d+[a-z]?(?![\w-])/g)].map(
         ([id]) => [id, file] as const,
       ),
     );
 }
 
-describe('titles of facts', () => {
-  it('exist for every id that code, tests, levels and docs cite', () => {
-    const cited = ['src', 'test', 'levels', 'docs'].flatMap(citedIn).filter(([id]) => !OTHER.includes(id));
+describe('fact catalog', () => {
+  const entries = Object.entries(allFacts);
+
+  it('includes every ID cited in code, tests, levels, docs and other facts', () => {
+    const cited = ['src', 'test', 'levels', 'docs']
+      .flatMap(citedIn)
+      .filter(([id]) => !NOT_FACTS.includes(id));
     expect(cited.length).toBeGreaterThan(2000);
-    expect(cited.filter(([id]) => !Object.hasOwn(factTitles, id))).toEqual([]);
+    expect(cited.filter(([id]) => !Object.hasOwn(allFacts, id))).toEqual([]);
   });
 
-  it('belong to a family that has a name', () => {
-    const letters = new Set(Object.keys(factTitles).map((id) => id.split('-')[0]));
-    expect([...letters].toSorted()).toEqual(Object.keys(FAMILIES).toSorted());
+  it('names a subject for every prefix', () => {
+    const prefixes = new Set(Object.keys(allFacts).map((id) => id.split('-')[0]));
+    expect([...prefixes].toSorted()).toEqual(Object.keys(SUBJECTS).toSorted());
+  });
+
+  it.each([
+    ['facts', allFacts],
+    ['sources', publicSources],
+  ])('loads every entry in the %s folder exactly once', (name, loaded) => {
+    const folder = `${DATA_FOLDER}/${name}`;
+    const keys = readdirSync(folder).flatMap((file) =>
+      Object.keys(JSON.parse(readFileSync(`${folder}/${file}`, 'utf8'))),
+    );
+    expect(keys.toSorted()).toEqual(Object.keys(loaded).toSorted());
+  });
+
+  it('gives every fact a title, a statement and a valid confidence', () => {
+    for (const [id, { title, statement, confidence }] of entries) {
+      expect(title, id).toMatch(/\w/);
+      expect(statement, id).toMatch(/^\S.{20,}\.$/);
+      expect(confidence, id).not.toEqual([]);
+      expect(Object.keys(CONFIDENCE_LABELS), id).toEqual(expect.arrayContaining([...confidence]));
+    }
+  });
+
+  it('cites sources for all documented facts and for no others', () => {
+    for (const [id, { confidence, sources }] of entries) {
+      const isDocumented = confidence.includes('documented') || confidence.includes('other-version');
+      expect(sources.length > 0, id).toBe(isDocumented);
+    }
+  });
+
+  it('defines exactly the sources that are cited', () => {
+    const cited = new Set(entries.flatMap(([, { sources }]) => sources));
+    expect([...cited].toSorted()).toEqual(Object.keys(publicSources).toSorted());
+    for (const [key, { title, location }] of Object.entries(publicSources))
+      expect(title ?? location, key).toMatch(/\w/);
   });
 });
 
-describe('fact', () => {
-  it('gives the title of an id and the tests that prove it', async () => {
-    const { code, out } = await fact('P-16', 'u-24');
+describe('sim fact', () => {
+  it('prints the title, statement, confidence, sources and tests', async () => {
+    const { code, out, text } = await fact('P-16', 'u-24');
     expect(code).toBe(0);
-    expect(out[0]).toBe('P-16  Node failure without preferences: chance decides');
-    expect(out[1]).toMatch(/^ {8}test\/.+: .+/);
-    expect(out).toContain('U-24  New Resource wizard');
+    expect(out[0]).toBe('P-16  Node failure without preferred owners');
+    expect(text).toContain(`Statement: ${allFacts['P-16']?.statement} Confidence: documented Source:`);
+    expect(text).toContain('Microsoft; Failover behavior on clusters of three or more nodes; KB 299631');
+    expect(text).toMatch(/Tests: test\/\S+: .+ U-24 New Resource Wizard/);
   });
 
-  it('says why an id has no proof', async () => {
-    expect((await fact('Q-26')).out[1]).toContain('no proof: behaviour of Windows 2000');
-    expect((await fact('M-4')).out).toEqual([
-      expect.stringMatching(/^M-4 /),
-      '        no proof: no test cites it',
-    ]);
+  it('reports mixed confidence and missing sources', async () => {
+    const { text } = await fact('R-23', 'N-12');
+    expect(text).toContain('Confidence: mixed (documented; general knowledge)');
+    expect(text).toContain('Note: No source was found for the confirmation prompt.');
+    expect(text).toContain('Confidence: general knowledge Source: No public source is recorded.');
   });
 
-  it('lists the ids of a letter, and the letters', async () => {
+  it('explains why a fact has no tests', async () => {
+    const { text } = await fact('Q-26', 'M-4');
+    expect(text).toContain('Tests: None. Windows 2000 behavior');
+    expect(text).toMatch(/M-4 .+ Tests: None\. This fact is not cited in any test\.$/);
+  });
+
+  it('works outside the repository, where it omits the tests', () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'fact-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const args = [resolve('node_modules/tsx/dist/cli.mjs'), resolve('src/cli/main.ts'), 'fact', 'P-16'];
+    const out = execFileSync(process.execPath, args, { cwd, encoding: 'utf8' });
+    expect(out).toContain('299631');
+    expect(out).not.toContain('Tests:');
+  }, 60_000);
+
+  it('lists the facts for a prefix, or all prefixes if there is no argument', async () => {
     expect((await fact('M')).out.map((line) => line.slice(0, 3))).toEqual(['M-1', 'M-2', 'M-3', 'M-4']);
-    expect((await fact()).out).toContain('P  policy');
+    expect((await fact()).out).toContain('P  Failover and failback');
   });
 
-  it('refuses what is no id with 2', async () => {
+  it('exits with 2 for an unknown ID or option', async () => {
     expect(await fact('P-99')).toMatchObject({ code: 2, out: [], errors: expect.stringContaining('P-99') });
     expect(await fact('constructor')).toMatchObject({ code: 2, out: [] });
     expect(await fact('--json')).toMatchObject({ code: 2, out: [] });

@@ -1,0 +1,121 @@
+import activeDirectory from './facts/active-directory.json' with { type: 'json' };
+import addresses from './facts/addresses.json' with { type: 'json' };
+import clusterAdministrator from './facts/cluster-administrator.json' with { type: 'json' };
+import clusterEvents from './facts/cluster-events.json' with { type: 'json' };
+import clusterExe from './facts/cluster-exe.json' with { type: 'json' };
+import databases from './facts/databases.json' with { type: 'json' };
+import designs from './facts/designs.json' with { type: 'json' };
+import exams from './facts/exams.json' with { type: 'json' };
+import exchangeOperations from './facts/exchange-operations.json' with { type: 'json' };
+import exchangeSetup from './facts/exchange-setup.json' with { type: 'json' };
+import failover from './facts/failover.json' with { type: 'json' };
+import failures from './facts/failures.json' with { type: 'json' };
+import goexchange from './facts/goexchange.json' with { type: 'json' };
+import groups from './facts/groups.json' with { type: 'json' };
+import hardware from './facts/hardware.json' with { type: 'json' };
+import limits from './facts/limits.json' with { type: 'json' };
+import loadBalancing from './facts/load-balancing.json' with { type: 'json' };
+import networks from './facts/networks.json' with { type: 'json' };
+import nlbNetworking from './facts/nlb-networking.json' with { type: 'json' };
+import nodes from './facts/nodes.json' with { type: 'json' };
+import otherEvents from './facts/other-events.json' with { type: 'json' };
+import otherSoftware from './facts/other-software.json' with { type: 'json' };
+import practices from './facts/practices.json' with { type: 'json' };
+import quorum from './facts/quorum.json' with { type: 'json' };
+import recovery from './facts/recovery.json' with { type: 'json' };
+import requirements from './facts/requirements.json' with { type: 'json' };
+import resourceSettings from './facts/resource-settings.json' with { type: 'json' };
+import resources from './facts/resources.json' with { type: 'json' };
+import terms from './facts/terms.json' with { type: 'json' };
+import upgrades from './facts/upgrades.json' with { type: 'json' };
+import versions from './facts/versions.json' with { type: 'json' };
+
+export interface Fact {
+  readonly title: string;
+  readonly statement: string;
+  /** Keys of `CONFIDENCE_LABELS`. There are several if parts of the statement have different evidence. */
+  readonly confidence: readonly string[];
+  /** Keys of `publicSources`. */
+  readonly sources: readonly string[];
+  /** Qualifies the evidence, for example by identifying the part that has no source. */
+  readonly note?: string;
+}
+
+/** Facts that require either a test or an exemption in `reasons.json`. */
+export const coreFacts: Readonly<Record<string, Fact>> = {
+  ...versions,
+  ...nodes,
+  ...resources,
+  ...resourceSettings,
+  ...groups,
+  ...failover,
+  ...quorum,
+  ...networks,
+  ...exchangeSetup,
+  ...exchangeOperations,
+  ...limits,
+  ...requirements,
+  ...designs,
+  ...loadBalancing,
+  ...clusterEvents,
+  ...recovery,
+};
+
+/** The core facts and the background facts, for which tests are optional. */
+export const allFacts: Readonly<Record<string, Fact>> = {
+  ...coreFacts,
+  ...practices,
+  ...terms,
+  ...hardware,
+  ...otherEvents,
+  ...failures,
+  ...clusterExe,
+  ...clusterAdministrator,
+  ...exams,
+  ...activeDirectory,
+  ...addresses,
+  ...goexchange,
+  ...databases,
+  ...nlbNetworking,
+  ...otherSoftware,
+  ...upgrades,
+};
+
+export const CONFIDENCE_LABELS: Readonly<Record<string, string>> = {
+  documented: 'documented',
+  'other-version': 'documented for another product version',
+  inferred: 'inferred from other facts',
+  'general-knowledge': 'general knowledge',
+  'model-value': 'model value chosen for the simulator',
+  unsourced: 'from research notes without a public citation',
+};
+
+/** Subject names by fact ID prefix. */
+export const SUBJECTS: Readonly<Record<string, string>> = {
+  Z: 'Version differences',
+  N: 'Nodes',
+  R: 'Resources',
+  G: 'Groups and terminology',
+  P: 'Failover and failback',
+  Q: 'Quorum',
+  W: 'Cluster networks',
+  E: 'Exchange Virtual Servers',
+  L: 'Limits and requirements',
+  T: 'Cluster designs',
+  B: 'Network Load Balancing',
+  V: 'Events',
+  A: 'Recovery and best practices',
+  F: 'Failures',
+  F2: 'Additional failures',
+  C: 'cluster.exe',
+  U: 'Cluster Administrator',
+  J: 'NLB networking',
+  O: 'Active Directory',
+  I: 'IP addressing',
+  M: 'Certification exams',
+  D: 'Databases and backup',
+  K: 'Drivers and other software',
+  Y: 'Exchange upgrades',
+  X: 'GOexchange in a cluster',
+  GX: 'GOexchange operation',
+};

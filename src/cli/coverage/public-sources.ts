@@ -1,0 +1,25 @@
+import apiReference from './sources/api-reference.json' with { type: 'json' };
+import knowledgeBase from './sources/knowledge-base.json' with { type: 'json' };
+import other from './sources/other.json' with { type: 'json' };
+import technet from './sources/technet.json' with { type: 'json' };
+
+/** Details that were not recorded are omitted. */
+interface PublicSource {
+  readonly publisher?: string;
+  /** The title or a short description of the document. */
+  readonly title?: string;
+  /** An article number, address or site name. */
+  readonly location?: string;
+}
+
+export const publicSources: Readonly<Record<string, PublicSource>> = {
+  ...apiReference,
+  ...knowledgeBase,
+  ...other,
+  ...technet,
+};
+
+export function formatSource(key: string): string {
+  const { publisher, title, location = 'location not recorded' } = publicSources[key] ?? {};
+  return [publisher, title ?? 'title not recorded', location].filter(Boolean).join('; ');
+}
