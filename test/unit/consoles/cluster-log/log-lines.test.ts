@@ -3,7 +3,7 @@ import { clusterLogMeaning, describeClusterLogLine } from '#content';
 import { type ClusterLogKey, clusterLog, type World } from '#domain';
 import { english } from '#i18n/english';
 import { minutes } from '#kernel';
-import titles from '../../../../src/cli/coverage/domain-ids.json' with { type: 'json' };
+import { coreFacts as titles } from '../../../../src/cli/coverage/fact-catalog.ts';
 import { filtered, isFiltering, noFilter } from '../../../../src/consoles/cluster-log/log-lines.ts';
 import { lineText } from '../../../../src/consoles/shared/cluster-log-line.ts';
 import { findIn } from '../../../../src/consoles/shared/find-in.ts';
