@@ -9,7 +9,7 @@ import { interfaceSpec } from './membership/interface-actions.ts';
 import { interfaceChart } from './states.ts';
 import type { ClusterNetwork } from './world.ts';
 
-/** The name, or with a number behind it when another network has it. */
+/** Returns the name, with a numeric suffix if another network already has it. */
 function freeName(tx: Tx, wanted: string): string {
   const taken = rows(tx.world, 'network').map(({ name }) => name);
   let name = wanted;
@@ -17,7 +17,10 @@ function freeName(tx: Tx, wanted: string): string {
   return name;
 }
 
-/** Gives each network of the nodes that the cluster does not know yet a row (W-3), last in priority (W-38). Those that are new. */
+/**
+ * Adds any new networks on these nodes to the cluster (W-3) with the lowest priority (W-38). Returns the
+ * added networks.
+ */
 export function adoptNetworks(tx: Tx, nodeNames: readonly string[]): readonly ClusterNetwork[] {
   const added: ClusterNetwork[] = [];
   for (const found of detectedNetworks(tx.world, nodeNames)) {
@@ -37,7 +40,7 @@ export function adoptNetworks(tx: Tx, nodeNames: readonly string[]): readonly Cl
   return added;
 }
 
-/** Starts watching the interfaces that nobody watches yet. */
+/** Starts a state machine for each network interface that does not have one yet. */
 export function watchInterfaces(tx: Tx): void {
   for (const node of members(tx.world)) {
     for (const network of rows(tx.world, 'network')) {
@@ -47,7 +50,10 @@ export function watchInterfaces(tx: Tx): void {
   }
 }
 
-/** The wizards make the account of the Cluster service an administrator of the node and give it its rights (L-47, L-48). */
+/**
+ * Makes the Cluster service account a local administrator and grants its user rights, as the wizards do
+ * (L-47, L-48).
+ */
 function equipServiceAccount(tx: Tx, id: NodeId, account: string): void {
   const { localAdministrators: members, userRights: rights } = tx.get('node', id);
   const withAccount = (list: readonly string[]): readonly string[] =>
@@ -62,7 +68,7 @@ function equipServiceAccount(tx: Tx, id: NodeId, account: string): void {
   tx.patch('node', id, { userRights: given });
 }
 
-/** Gives the node its number; numbers are never used twice (N-31). */
+/** Marks the node as a member and assigns its node number. Numbers are never reused (N-31). */
 export function enrolNode(tx: Tx, node: NodeId): void {
   const { cluster } = tx.world;
   if (cluster === null) return;
@@ -77,20 +83,23 @@ export function enrolNode(tx: Tx, node: NodeId): void {
   tx.setCluster({ ...cluster, nextNodeNumber: cluster.nextNodeNumber + 1 });
 }
 
-/** `Disk Q:`, as the wizard names it; one without a letter by its number. */
+/** Returns the wizard's name for a disk, such as `Disk Q:`. Uses the disk number if there is no letter. */
 export function diskResourceName(tx: Tx, disk: DiskId): string {
   const { volume, number } = tx.get('disk', disk);
   return volume === null || volume.letter === '' ? `Disk ${number}` : `Disk ${volume.letter}:`;
 }
 
-/** Everything in the group shall be online from now on, and is asked to be. */
+/** Sets the desired state of every resource in the group to online, and brings the group online. */
 export function bringUp(tx: Tx, group: GroupId): void {
   for (const resource of rows(tx.world, 'resource').filter((row) => row.group === group))
     tx.patch('resource', resource.id, { wantOnline: true });
   tx.ask(`group:${group}`, { type: 'ONLINE' });
 }
 
-/** The last node is gone: nothing of the cluster is left (N-32). Users of its virtual servers have no mail until there is one of that name again. */
+/**
+ * Deletes the cluster after its last node is removed (N-32). Users of an Exchange Virtual Server have no
+ * mailbox access until a server with the same name is created.
+ */
 export function destroyCluster(tx: Tx): void {
   const { world } = tx;
   for (const { id } of rows(world, 'resource')) tx.remove('resource', id);

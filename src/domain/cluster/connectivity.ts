@@ -16,7 +16,7 @@ import type { InterfaceVerdict } from './membership/interface-machine.ts';
 import { type InterfaceState, interfaceChart, isActive, type NetworkState } from './states.ts';
 import type { ClusterNetwork } from './world.ts';
 
-/** Network addresses of connections: rows never change, so each is worked out once. */
+/** Caches each connection's network address. This is safe because rows are immutable. */
 const networkOf = new WeakMap<Nic, string>();
 
 function networkAddressOf(nic: Nic): string {
@@ -27,7 +27,7 @@ function networkAddressOf(nic: Nic): string {
   return found;
 }
 
-/** The connection by which a node takes part in a cluster network; none when its address is elsewhere. */
+/** Finds the node's connection to a cluster network, if it has an address in that subnet. */
 export function nicOn(world: World, node: NodeId, network: ClusterNetwork): Nic | undefined {
   return rows(world, 'nic').find(
     (nic) =>
@@ -38,7 +38,7 @@ export function nicOn(world: World, node: NodeId, network: ClusterNetwork): Nic 
   );
 }
 
-/** Whether a cut keeps these two apart on the network although every link is up. */
+/** Whether an injected partition separates the two nodes on this network, even if all links are up. */
 export function isCut(
   world: World,
   a: NodeId,
@@ -53,7 +53,7 @@ export function isCut(
   });
 }
 
-/** Whether two computers' connections to a network reach each other. */
+/** Whether two nodes can communicate over the given network. */
 export function reachOn(world: World, a: NodeId, b: NodeId, network: ClusterNetwork): boolean {
   const nicA = nicOn(world, a, network);
   const nicB = nicOn(world, b, network);
@@ -65,19 +65,22 @@ export function reachOn(world: World, a: NodeId, b: NodeId, network: ClusterNetw
   );
 }
 
-/** Whether heartbeats pass between two nodes on any network for internal communication (W-1, W-3, Q-29, Q-30). A node that shuts down is heard until it is done. */
+/**
+ * Whether two nodes can exchange heartbeats over any network enabled for internal communication (W-1, W-3,
+ * Q-29, Q-30). A node sends heartbeats until its shutdown completes.
+ */
 export function canHear(world: World, a: NodeId, b: NodeId): boolean {
   return rows(world, 'network').some(
     (network) => (network.role === 'internal' || network.role === 'all') && reachOn(world, a, b, network),
   );
 }
 
-/** The members as the cluster has agreed on them: dead ones stay until a regroup removes them. */
+/** Returns the agreed membership list. Failed nodes remain in it until a regroup removes them. */
 export function agreedMembers(world: World): readonly NodeId[] {
   return (world.charts.membership?.context.members ?? []) as readonly NodeId[];
 }
 
-/** Whether the node works as a member at this very instant: its power, its Windows and its Cluster service are there. */
+/** Whether the node has power and is running both Windows and the Cluster service. */
 export function isServing(world: World, node: NodeId): boolean {
   const row = world.entities.node[node];
   return (
@@ -85,12 +88,12 @@ export function isServing(world: World, node: NodeId): boolean {
   );
 }
 
-/** Members that really work. */
+/** Returns the agreed members that are currently operational. */
 export function servingMembers(world: World): readonly NodeId[] {
   return agreedMembers(world).filter((node) => isServing(world, node));
 }
 
-/** The serving members that this one hears, itself included, directly or through others. */
+/** Returns the node and all operational members that it can reach, directly or indirectly. */
 export function partitionOf(world: World, node: NodeId): readonly NodeId[] {
   const open = servingMembers(world).filter((other) => other !== node);
   const part: NodeId[] = [node];
@@ -101,7 +104,7 @@ export function partitionOf(world: World, node: NodeId): readonly NodeId[] {
   return part;
 }
 
-/** The serving members as sets that cannot hear each other. */
+/** Groups the operational members into partitions that cannot communicate with each other. */
 export function partitions(world: World): readonly (readonly NodeId[])[] {
   const parts: (readonly NodeId[])[] = [];
   for (const node of servingMembers(world))
@@ -109,19 +112,19 @@ export function partitions(world: World): readonly (readonly NodeId[])[] {
   return parts;
 }
 
-/** Whether some agreed member is dead or not heard by another. */
+/** Whether the cluster is running but is partitioned or has a failed member. */
 export function isSplit(world: World): boolean {
   const agreed = agreedMembers(world);
   const serving = servingMembers(world);
   return serving.length > 0 && (serving.length < agreed.length || partitions(world).length > 1);
 }
 
-/** The node that holds the quorum device, as far as the device knows. */
+/** Returns the recorded owner of the quorum device. That node may have failed since. */
 export function quorumOwner(world: World): NodeId | null {
   return (world.charts.quorum?.context.owner ?? null) as NodeId | null;
 }
 
-/** What the checks of the cluster would say of an interface now (W-12 to W-19). */
+/** Computes the state that the cluster's checks would assign to an interface now (W-12 to W-19). */
 export function interfaceVerdict(
   world: World,
   node: NodeId,
@@ -149,7 +152,7 @@ export function interfaceVerdict(
   return { verdict: goodOnes.length > 0 ? 'failed' : 'unreachable', mediaLost }; // W-13, W-18, W-19
 }
 
-/** Whether a member's interface works for somebody: an outside host answers it, or another member hears it. */
+/** Whether a member's interface can reach an external host or another member. */
 function worksFor(world: World, node: NodeId, others: readonly NodeId[], network: ClusterNetwork): boolean {
   const nic = nicOn(world, node, network);
   if (nic === undefined || !isServing(world, node)) return false;
@@ -166,19 +169,22 @@ const interfaceStates: Readonly<Record<string, InterfaceState>> = {
   unavailable: 'Unavailable',
 };
 
-/** The interface's state as the cluster sees it. */
+/** Returns the interface state that the cluster currently reports. */
 export function interfaceState(world: World, node: NodeId, network: NetworkId): InterfaceState {
   return interfaceStates[chartPath(world, interfaceChart(node, network))] ?? 'Unavailable';
 }
 
-/** Whether the cluster has found that the node's interface serves nobody: no address comes online there (W-18, W-19). */
+/**
+ * Whether the cluster has detected that the interface has no connectivity. IP Address resources cannot come
+ * online on it (W-18, W-19).
+ */
 export function isCutOff(world: World, node: NodeId, network: ClusterNetwork): boolean {
   const state = interfaceState(world, node, network.id);
   if (state === 'Up' || state === 'Unavailable') return false;
   return state === 'Failed' || !worksFor(world, node, servingMembers(world), network);
 }
 
-/** The network's state, from its interfaces (W-7 to W-10). */
+/** Derives a network's state from its interface states (W-7 to W-10). */
 export function networkState(world: World, network: NetworkId): NetworkState {
   const states = members(world)
     .map((node) => interfaceState(world, node.id, network))
@@ -188,7 +194,7 @@ export function networkState(world: World, network: NetworkId): NetworkState {
   return states.includes('Up') || worksForSome(world, network) ? 'Partitioned' : 'Down'; // W-8, W-9
 }
 
-/** Whether the network still works for some member, though no interface of it is up. */
+/** Whether any member still has connectivity on the network, even if no interface is reported as up. */
 function worksForSome(world: World, network: NetworkId): boolean {
   const row = world.entities.network[network];
   const serving = servingMembers(world);

@@ -4,12 +4,12 @@ import { accountNamed } from '../windows/accounts.ts';
 import type { Account, ComputerNode } from '../windows/world.ts';
 import type { Resource } from './world.ts';
 
-/** The account with which the Cluster service logs on; undefined before a cluster is built. */
+/** Returns the Cluster service account, or undefined if there is no cluster. */
 export function serviceAccount(world: World): Account | undefined {
   return world.cluster === null ? undefined : accountNamed(world, world.cluster.serviceAccount);
 }
 
-/** The resource that is the cluster's quorum; undefined without a cluster. */
+/** Returns the quorum resource, or undefined if there is no cluster. */
 export function quorumResource(world: World): Resource | undefined {
   return world.entities.resource[world.cluster?.quorumResource ?? 'res:'];
 }
@@ -20,7 +20,7 @@ const membersOf = keptWith((table: Entities['node']) =>
     .toSorted((a, b) => (a.nodeNumber ?? 0) - (b.nodeNumber ?? 0)),
 );
 
-/** Nodes of the cluster in the order of their ids (N-31, P-13). */
+/** Returns all configured cluster nodes, ordered by node ID (N-31, P-13). */
 export function members(world: World): readonly ComputerNode[] {
   return membersOf(world.entities.node);
 }

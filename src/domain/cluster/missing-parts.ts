@@ -4,14 +4,14 @@ import type { World } from '../core/world.ts';
 import type { PortKind } from '../hardware/world.ts';
 import { allPortals } from '../windows/iscsi.ts';
 
-/** What a cluster of two nodes still wants that no cable and no console can give (L-50 to L-52, L-60): a device lacks it, or the room does. */
+/** Hardware that must still be installed before a two-node cluster can be built (L-50 to L-52, L-60). */
 export interface MissingPart {
   readonly part: 'networkAdapter' | 'storageAdapter' | 'server' | 'array';
-  /** Name of the server that lacks it; empty for the room. */
+  /** The name of the server that needs the part. Empty if a whole server or array is missing. */
   readonly device: string;
 }
 
-/** The parts that the room lacks for a cluster of two nodes. */
+/** Lists the hardware that is missing for a two-node cluster. */
 export function missingParts(world: World): readonly MissingPart[] {
   const servers = rows(world, 'device').filter(({ deviceKind }) => deviceKind === 'server');
   const counts = (ports: readonly PortId[], ...kinds: readonly PortKind[]) =>

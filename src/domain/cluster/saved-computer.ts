@@ -6,7 +6,7 @@ import type { BackupContent, BackupKind, ComputerNode, SavedComputer } from '../
 import { quorumResource, serviceAccount } from './members.ts';
 import { isActive } from './states.ts';
 
-/** What a backup of the computer keeps: all that is on its own disk, nothing of shared disks (A-6). */
+/** Captures the computer's local state for a backup. Shared disks are excluded (A-6). */
 export function savedComputer(world: World, node: ComputerNode): SavedComputer {
   const { backups: _backups, ...row } = node;
   const account = node.clusterMember && !node.servicePasswordStale ? serviceAccount(world) : undefined;
@@ -17,7 +17,10 @@ export function savedComputer(world: World, node: ComputerNode): SavedComputer {
   };
 }
 
-/** What goes into a backup (A-1). The cluster is in it while its service runs, the quorum's log only on the owner (A-10). */
+/**
+ * Lists the contents of a backup (A-1). It includes the cluster database only if the Cluster service is
+ * running, and the quorum log only on the quorum owner (A-10).
+ */
 export function setContents(world: World, node: ComputerNode, kind: BackupKind): readonly BackupContent[] {
   const quorum = quorumResource(world);
   const owner = quorum === undefined ? undefined : world.entities.group[quorum.group]?.owner;
@@ -31,8 +34,8 @@ export function setContents(world: World, node: ComputerNode, kind: BackupKind):
 }
 
 /**
- * The computer as it was when it was backed up. The cluster has gone on without it: whether it is still a node, and
- * paused, is what the others say; what differs from the copy it has to get rid of or to learn anew (A-7, A-15, N-28).
+ * Restores a computer from a backup. Its membership and paused state keep their current values. If the backup
+ * disagrees about membership, the node's configuration is marked as stale or missing (A-7, A-15, N-28).
  */
 export function putSavedComputer(
   tx: Tx,

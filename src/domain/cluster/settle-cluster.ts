@@ -11,12 +11,12 @@ import { settleNetworks } from './settle-networks.ts';
 import { interfaceChart, isActive, resourceChart, resourceIn, resourceState } from './states.ts';
 import type { Resource } from './world.ts';
 
-/** Whether the chart has yet to hear of the last change: once is enough. */
+/** Whether a CONNECTIVITY event is already queued for the statechart. */
 function isAsked(tx: Tx, chart: string): boolean {
   return tx.world.queue.some((item) => item.to === chart && item.event.type === 'CONNECTIVITY');
 }
 
-/** Tells each interface that would be judged otherwise than when it was last looked at. */
+/** Notifies each interface whose diagnosis has changed since its last event. */
 function settleInterfaces(tx: Tx): void {
   for (const node of members(tx.world)) {
     for (const network of rows(tx.world, 'network')) {
@@ -35,7 +35,10 @@ function settleMembership(tx: Tx): void {
     if (!isAsked(tx, 'membership')) tx.ask('membership', { type: 'CONNECTIVITY' });
 }
 
-/** An owner that cannot renew its reservation of the quorum stops at once; without a majority all do, which a regroup finds out when a member is gone. */
+/**
+ * Schedules the check that stops an owner that cannot renew its quorum reservation (Q-20, Q-46). If a
+ * majority node set has lost a member, the regroup checks the majority instead (Q-36).
+ */
 function settleQuorum(tx: Tx): void {
   const owner = quorumOwner(tx.world);
   if (owner === null || !isActive(tx.world, owner) || reachesQuorum(tx.world, owner)) return;
@@ -52,7 +55,10 @@ function settleQuorum(tx: Tx): void {
     );
 }
 
-/** Resources whose health may be another than before: mostly those that moved themselves, since a look at all of them is long. */
+/**
+ * Returns the resources whose health may have changed. Avoids a full scan if the transaction changed only
+ * groups and resource states.
+ */
 function maybeIll(tx: Tx): readonly Resource[] {
   const { resource } = tx.world.entities;
   const isSmall = tx.ranOnly('resource', 'group') && !tx.changedAround() && !tx.changedBeside('group');
@@ -60,7 +66,10 @@ function maybeIll(tx: Tx): readonly Resource[] {
   return [...tx.chartsThatRan('resource')].flatMap((chart) => resource[resourceIn(chart)] ?? []);
 }
 
-/** For each resource that is ill: one check at the instant at which its next poll would notice, in place of one planned for another instant. */
+/**
+ * Schedules or reschedules one health check for each unhealthy resource, at the time a poll would detect the
+ * problem.
+ */
 function settleHealth(tx: Tx): void {
   const { world } = tx;
   for (const resource of maybeIll(tx)) {
@@ -85,7 +94,9 @@ function planCheck(tx: Tx, chart: string, at: SimTime): void {
   tx.schedule(chart, { type: 'HEALTH_CHECK' }, at - now, 'health');
 }
 
-/** Whether anything changed on which depends who hears whom: most changes are of resources and groups, and many pairs of nodes are a long look. */
+/**
+ * Whether the transaction could affect connectivity. Most do not, and checking every node pair is expensive.
+ */
 function concernsNetworks(tx: Tx): boolean {
   return (
     tx.ran('computer', 'clusterService', 'interface', 'membership') ||
@@ -94,7 +105,10 @@ function concernsNetworks(tx: Tx): boolean {
   );
 }
 
-/** Recomputes what the cluster notices after anything changed. Polls are computed here, never ticked. */
+/**
+ * Updates networks, membership, quorum and resource health after a change. Detection times are calculated, so
+ * no periodic polling timer is needed.
+ */
 export function settleCluster(tx: Tx): void {
   if (tx.world.cluster === null) return;
   if (tx.changed('nic') || tx.ran('clusterService', 'membership')) settleNetworks(tx);

@@ -9,7 +9,7 @@ import { members } from './members.ts';
 import { interfaceChart } from './states.ts';
 import type { ClusterNetwork, ResourceParameters } from './world.ts';
 
-/** The network in whose subnet the address lies. */
+/** Finds the cluster network that matches the address and mask. */
 function networkAround(
   world: World,
   { address = '', mask = '' }: ResourceParameters,
@@ -18,7 +18,10 @@ function networkAround(
   return rows(world, 'network').find((network) => network.subnet === subnet && network.mask === mask);
 }
 
-/** An address that was given a network goes to that of its subnet, if there is one: a changed mask is cured by one field (I-4). */
+/**
+ * Moves an IP Address resource from its assigned network to the one that matches its subnet, if any. After a
+ * subnet mask change, the user therefore has to correct only the mask (I-4).
+ */
 export function findSubnet(tx: Tx, id: ResourceId): void {
   const { parameters } = tx.get('resource', id);
   const network = networkAround(tx.world, parameters)?.id;
@@ -26,7 +29,7 @@ export function findSubnet(tx: Tx, id: ResourceId): void {
     tx.patch('resource', id, { parameters: { ...parameters, network } });
 }
 
-/** A network goes with the last adapter on it (I-1). */
+/** Removes the networks on which no node has an adapter (I-1). */
 function dropNetworks(tx: Tx): void {
   const nodes = members(tx.world);
   for (const network of rows(tx.world, 'network')) {
@@ -37,7 +40,7 @@ function dropNetworks(tx: Tx): void {
   }
 }
 
-/** The cluster has no list of subnets: it learns its networks from the adapters of its nodes, and at once (I-1). */
+/** Synchronizes the cluster networks with the nodes' adapters. Changes take effect immediately (I-1). */
 export function settleNetworks(tx: Tx): void {
   const serving = servingMembers(tx.world);
   if (serving.length === 0) return;
@@ -50,5 +53,5 @@ export function settleNetworks(tx: Tx): void {
   watchInterfaces(tx);
   for (const { id, parameters } of rows(tx.world, 'resource'))
     if (parameters.network !== undefined && tx.find('network', parameters.network) === undefined)
-      findSubnet(tx, id); // I-9; one that finds none waits for a person (I-3)
+      findSubnet(tx, id); // I-9; if no network matches, an administrator must fix it (I-3)
 }

@@ -4,40 +4,43 @@ import type { World } from '../core/world.ts';
 import { resourcesOf } from './resources/resources.ts';
 import type { Group } from './world.ts';
 
-/** N-1 to N-5. */
+/** Node states as shown in Cluster Administrator (N-1 to N-5). */
 export type NodeState = 'Up' | 'Down' | 'Paused' | 'Joining' | 'Unknown';
 
-/** R-3 to R-8. */
+/** Resource states as shown in Cluster Administrator (R-3 to R-8). */
 export type ResourceState = 'Online' | 'Offline' | 'Failed' | 'Online Pending' | 'Offline Pending';
 
-/** G-1 to G-5. */
+/** Group states as shown in Cluster Administrator (G-1 to G-5). */
 export type GroupState = 'Online' | 'Offline' | 'Failed' | 'Partially Online' | 'Pending';
 
-/** W-7 to W-10. */
+/** Network states as shown in Cluster Administrator (W-7 to W-10). */
 export type NetworkState = 'Up' | 'Down' | 'Partitioned' | 'Unavailable';
 
-/** W-12 to W-15. */
+/** Network interface states as shown in Cluster Administrator (W-12 to W-15). */
 export type InterfaceState = 'Up' | 'Failed' | 'Unreachable' | 'Unavailable';
 
-/** The node's state as its cluster sees it: a dead member counts as Up until a regroup removes it (W-6). */
+/**
+ * Returns the node state that the cluster reports. A failed node stays Up until a regroup removes it (W-6).
+ */
 export function nodeState(world: World, node: NodeId): NodeState {
   const agreed = (world.charts.membership?.context.members ?? []) as readonly NodeId[];
   if (agreed.includes(node)) return world.entities.node[node]?.paused === true ? 'Paused' : 'Up';
   return chartPath(world, `clussvc:${node}`) === 'joining' ? 'Joining' : 'Down';
 }
 
-/** Whether the node's Cluster service really runs as a member, whatever the others believe. */
+/**
+ * Whether the node's Cluster service is running as a member, regardless of the state that the cluster
+ * reports.
+ */
 export function isActive(world: World, node: NodeId): boolean {
   const path = chartPath(world, `clussvc:${node}`);
   return path === 'up' || path === 'paused' || path === 'hung' || path === 'stopping';
 }
 
-/** Name of a resource's chart. */
 export function resourceChart(resource: ResourceId): string {
   return `resource:${resource}`;
 }
 
-/** The resource whose chart has this name. */
 export function resourceIn(chart: string): ResourceId {
   return chart.slice('resource:'.length) as ResourceId;
 }
@@ -50,18 +53,21 @@ const resourceStates: Readonly<Record<string, ResourceState>> = {
   offlinePending: 'Offline Pending',
 };
 
-/** A resource's state as Cluster Administrator names it, of its chart's path or of an event about it. */
+/** Converts a statechart path to the resource state shown in Cluster Administrator. */
 export function stateOfPath(path: string): ResourceState {
   const dot = path.indexOf('.');
   return resourceStates[dot === -1 ? path : path.slice(0, dot)] ?? 'Offline';
 }
 
-/** The resource's state as Cluster Administrator names it. */
+/** Returns the resource state shown in Cluster Administrator. */
 export function resourceState(world: World, resource: ResourceId): ResourceState {
   return stateOfPath(chartPath(world, resourceChart(resource)));
 }
 
-/** The group's state, computed from its resources: Failed before Pending before Online before Partially Online before Offline (G-1 to G-6, G-9). */
+/**
+ * Derives a group's state from its resources. The precedence is Failed, Pending, Online, Partially Online,
+ * Offline (G-1 to G-6, G-9).
+ */
 export function groupState(world: World, group: Group): GroupState {
   const states = resourcesOf(world, group).map((resource) => resourceState(world, resource.id));
   if (states.includes('Failed')) return 'Failed';
@@ -75,12 +81,13 @@ export function groupBusy(world: World, group: GroupId): boolean {
   return chartPath(world, `group:${group}`) !== 'idle';
 }
 
-/** Whether the group is on its way offline or to another node: nothing in it may start then. */
+/**
+ * Whether the group is going offline or moving to another node. Its resources cannot start in the meantime.
+ */
 export function groupLeaves(world: World, group: GroupId): boolean {
   return ['movingOff', 'goingOffline', 'givingUp'].includes(chartPath(world, `group:${group}`));
 }
 
-/** Key of the chart of one interface of the cluster. */
 export function interfaceChart(node: NodeId, network: NetworkId): string {
   return `interface:${node}|${network}`;
 }

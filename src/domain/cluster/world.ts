@@ -4,46 +4,49 @@ import type { CheckpointCopy } from '../windows/registry-values.ts';
 import type { StartMode } from '../windows/world.ts';
 import type { ProgramParameters } from './resources/program-parameters.ts';
 
-/** The cluster database as all members hold it. One cluster a room for now. */
+/** The cluster database that all members share. A world has at most one cluster. */
 export interface Cluster {
   readonly name: string;
   readonly domain: string;
   readonly serviceAccount: string;
   readonly quorumResource: ResourceId | null;
-  /** Networks in priority order for internal traffic, first first (W-38). */
+  /** The networks for internal traffic, highest priority first (W-38). */
   readonly networkPriority: readonly NetworkId[];
   readonly nextNodeNumber: number;
   readonly quorumLog: QuorumLog;
-  /** Saved keys of the registry on the quorum (Q-9, R-59); absent before the first. */
+  /** The registry checkpoints stored on the quorum (Q-9, R-59). Absent until one is saved. */
   readonly checkpointCopies?: readonly CheckpointCopy[];
-  /** How the Cluster service of the node that formed was started; all is normal again with the next form (Q-41 to Q-44). */
+  /**
+   * The start mode of the node that formed the cluster. It applies until the cluster forms again (Q-41 to
+   * Q-44).
+   */
   readonly startMode: StartMode;
-  /** With `forceQuorum`: the nodes that count (Q-38). */
+  /** The voting nodes in `forceQuorum` mode (Q-38). */
   readonly forcedNodes: readonly NodeId[];
-  /** What was set of resource types, by their names; absent = nothing. */
+  /** Resource type overrides by type name. Absent if there are none. */
   readonly resourceTypes?: Readonly<Record<string, ResourceTypeEntry>>;
 }
 
-/** What was set of a resource type (R-31, R-32, C-5); the rest is as every cluster has it. */
+/** Settings that override a resource type's defaults (R-31, R-32, C-5). */
 export interface ResourceTypeEntry {
   readonly description?: string;
   readonly looksAliveMs?: number;
   readonly isAliveMs?: number;
-  /** Of a type that a person named: the library, which no node has. */
+  /** A custom type's DLL, which is not installed on any node. */
   readonly dll?: string;
 }
 
-/** The log of the quorum device (Q-8, Q-9) and what may be wrong with it (Q-47, Q-48, Q-50). */
+/** The quorum log's size limit (Q-8, Q-9) and health (Q-47, Q-48, Q-50). */
 export interface QuorumLog {
   readonly maxSizeKb: number;
   readonly state: 'good' | 'corrupt' | 'missing';
   readonly diskFull: boolean;
 }
 
-/** What a cluster network may be used for (W-1 to W-4). */
+/** The kind of traffic that a cluster network is enabled for (W-1 to W-4). */
 export type NetworkRole = 'internal' | 'client' | 'all' | 'disabled';
 
-/** A network of the cluster: a subnet that its nodes share. */
+/** A subnet that the cluster nodes share. */
 export interface ClusterNetwork {
   readonly id: NetworkId;
   readonly name: string;
@@ -51,11 +54,10 @@ export interface ClusterNetwork {
   /** Network address, for example `10.0.0.0`. */
   readonly subnet: string;
   readonly mask: string;
-  /** Absent = none was given. */
   readonly description?: string;
 }
 
-/** When a group may go back to its preferred owner (P-3, P-4). Hours of the cluster's local time, 0 to 23. */
+/** A group's failback policy (P-3, P-4). `from` and `to` are hours (0 to 23) in the cluster's local time. */
 export type Failback =
   | { readonly kind: 'prevent' }
   | { readonly kind: 'immediate' }
@@ -64,7 +66,7 @@ export type Failback =
 /** A cluster group: the unit of failover (G-7, G-8). */
 export interface Group {
   readonly id: GroupId;
-  /** Its number among the groups, from 1: names its random stream, whatever it is called. */
+  /** A 1-based number that identifies the group's random stream independently of its name. */
   readonly serial: number;
   readonly name: string;
   readonly description: string;
@@ -72,19 +74,22 @@ export interface Group {
   readonly preferredOwners: readonly NodeId[];
   /** P-1. */
   readonly failoverThreshold: number;
-  /** P-2, in hours as the property sheet has it. */
+  /** In hours, as on the property sheet (P-2). */
   readonly failoverPeriodHours: number;
   readonly failback: Failback;
   readonly antiAffinityClasses: readonly string[];
-  /** Instants of the failovers that count (P-8, P-10); those outside the period are dropped. */
+  /** The times of recent failovers (P-8, P-10). Entries older than the failover period are dropped. */
   readonly failovers: readonly SimTime[];
-  /** PersistentState as it was written (G-11); absent or null = unset, its resources' own count. */
+  /** The explicit PersistentState (G-11). If absent or null, only the resources' own values apply. */
   readonly persistentState?: boolean | null;
-  /** The cluster formed and left it down (G-11): until somebody brings it or something in it online, it stays so wherever it is. */
+  /**
+   * The group was left offline when the cluster formed (G-11). It stays offline, even if moved, until an
+   * administrator brings it or one of its resources online.
+   */
   readonly keptOffline?: boolean;
 }
 
-/** Resource types that this build knows, spelt as the product spells them. */
+/** The built-in resource types, spelled as in Cluster Administrator. */
 export type ResourceTypeName =
   | 'IP Address'
   | 'Network Name'
@@ -110,28 +115,28 @@ export type ResourceTypeName =
   | 'Microsoft Exchange POP3 Server Instance'
   | 'Microsoft Exchange IMAP4 Server Instance';
 
-/** What a scripted resource does, where it is not what its type does. Times in ms. */
+/** Overrides for a scripted resource's normal behavior. */
 export interface ResourceBehaviour {
   readonly onlineAfterMs?: number;
-  /** How often it reports while it is pending (R-47); absent = never. */
+  /** The interval between status reports while pending (R-47). If absent, it sends none. */
   readonly reportsEveryMs?: number;
   readonly online?: 'fails' | 'silent';
   readonly offline?: 'silent';
   readonly offlineAfterMs?: number;
-  /** Names of the nodes on which alone it comes online. */
+  /** If set, the resource can come online only on these nodes. */
   readonly onlineOn?: readonly string[];
 }
 
-/** What is wrong with the process behind an online resource; a new process is well again. */
+/** A fault in an online resource's process. Restarting the process clears it. */
 export type Ailment =
-  /** It runs, but its health is bad: which poll sees it (R-31, R-32, R-34). */
+  /** The process is running but unhealthy. `seenBy` is the check that detects it (R-31, R-32, R-34). */
   | { readonly kind: 'sick'; readonly seenBy: 'looksAlive' | 'isAlive' }
-  /** It is gone. */
+  /** The process has exited unexpectedly. */
   | { readonly kind: 'crashed' }
-  /** It answers nothing, not even a request to stop (E-42, E-45). */
+  /** The process does not respond, even to a stop request (E-42, E-45). */
   | { readonly kind: 'hung'; readonly since: SimTime };
 
-/** Private properties, by type. */
+/** A resource's type-specific private properties. */
 export interface ResourceParameters extends ProgramParameters {
   readonly address?: string;
   readonly mask?: string;
@@ -147,56 +152,73 @@ export interface ResourceParameters extends ProgramParameters {
   readonly dataDirectory?: string;
   /** Majority Node Set: the file share witness (Q-37). */
   readonly mnsFileShare?: string;
-  /** Exchange: how long it may answer nothing (E-42). */
+  /** How long an Exchange resource can be unresponsive before it fails (E-42). */
   readonly isAliveTimeoutMs?: number;
 }
 
-/** What happens when the resource fails (R-39): 0, 1, 2 of RestartAction. */
+/** The response to a resource failure, corresponding to RestartAction values 0, 1 and 2 (R-39). */
 export type RestartAction = 'doNotRestart' | 'restart' | 'restartAffectGroup';
 
-/** A cluster resource: the smallest thing that is brought online. Its state is the chart `resource:<id>`. */
+/** The smallest unit that the cluster can bring online. Its state is in the statechart `resource:<id>`. */
 export interface Resource {
   readonly id: ResourceId;
-  /** Its number among the resources of its type, from 1: names its random streams, whatever it is called. */
+  /**
+   * A 1-based number within the resource type that identifies its random streams independently of its name.
+   */
   readonly serial: number;
   readonly name: string;
   readonly description: string;
   readonly resourceType: ResourceTypeName;
   readonly group: GroupId;
   readonly dependsOn: readonly ResourceId[];
-  /** Node ids in the order in which they were added; R-52. */
+  /** In the order in which the nodes were added (R-52). */
   readonly possibleOwners: readonly NodeId[];
   readonly restartAction: RestartAction;
   /** R-40. */
   readonly restartThreshold: number;
   /** R-41. */
   readonly restartPeriodMs: number;
-  /** R-42; null = never (2003 default, Z-4). */
+  /** Null disables the retry (R-42), which is the Windows Server 2003 default (Z-4). */
   readonly retryPeriodMs: number | null;
   /** R-43. */
   readonly pendingTimeoutMs: number;
-  /** R-31, R-33; null = the type's value. */
+  /** Null selects the resource type's interval (R-31, R-33). */
   readonly looksAliveMs: number | null;
-  /** R-32, R-33; null = the type's value. */
+  /** Null selects the resource type's interval (R-32, R-33). */
   readonly isAliveMs: number | null;
   readonly separateMonitor: boolean;
-  /** PersistentState: whether it shall be online when its group comes up (G-11, G-12); null = unset, the group's counts (R-45). */
+  /**
+   * PersistentState: whether the resource comes online with its group (G-11, G-12). If null, the group's
+   * value applies (R-45).
+   */
   readonly wantOnline: boolean | null;
-  /** Instants of failures that count towards the threshold (R-49). */
+  /** The times of the failures that count toward the restart threshold (R-49). */
   readonly failures: readonly SimTime[];
   readonly parameters: ResourceParameters;
   readonly behaviour: ResourceBehaviour | null;
   readonly ailment: Ailment | null;
-  /** Exchange: the limit for an answer as it was read when the resource last came online (E-42); null = the type's. */
+  /**
+   * The Exchange IsAlive timeout that was read when the resource last came online (E-42), or null for the
+   * default.
+   */
   readonly hangLimitMs: number | null;
-  /** Network Name: what it is still called on the network, though renamed since it came online (R-28); absent or null = as its parameters say. */
+  /**
+   * The old name that a renamed Network Name resource uses until it restarts (R-28). Absent or null if the
+   * configured name is in use.
+   */
   readonly nameOnNetwork?: string | null;
-  /** The monitor it was started in is its own: what is asked for counts from the next start on (R-28, R-44). */
+  /**
+   * Whether it was started in its own Resource Monitor. Copied from `separateMonitor` at each start (R-28,
+   * R-44).
+   */
   readonly ownMonitor: boolean;
-  /** Information Store: time that its next start spends on logs that were never committed (E-49). */
+  /** The time that an Information Store will spend replaying uncommitted logs at its next start (E-49). */
   readonly replayMs: number;
-  /** Physical Disk: nobody asks whether it is alive, so that work on it is no failure (C-4); absent before the first time. */
+  /**
+   * Whether a Physical Disk is in maintenance mode, which suspends health checks (C-4). Absent until first
+   * set.
+   */
   readonly maintenance?: boolean;
-  /** Keys below HKEY_LOCAL_MACHINE that go along with it (R-59); absent before the first. */
+  /** The replicated keys under HKEY_LOCAL_MACHINE (R-59). Absent until one is added. */
   readonly checkpoints?: readonly string[];
 }

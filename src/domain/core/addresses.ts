@@ -1,4 +1,7 @@
-/** The four numbers of a dotted quad, or null. Leading zeros are refused: Windows would read them as octal in places. */
+/**
+ * Parses an IPv4 address into octets, or returns null. Rejects leading zeros, which Windows sometimes treats
+ * as octal.
+ */
 export function parseQuad(text: string): readonly [number, number, number, number] | null {
   const parts = text.split('.');
   if (parts.length !== 4) return null;
@@ -12,7 +15,10 @@ export function parseQuad(text: string): readonly [number, number, number, numbe
   return numbers as unknown as readonly [number, number, number, number];
 }
 
-/** A room has a few dozen addresses, which are compared over and over; what people type besides must not pile up. */
+/**
+ * Caches parsed addresses, because a few dozen are compared repeatedly. The limit keeps user input from
+ * accumulating.
+ */
 const knownBits = new Map<string, number | null>();
 const knownAtMost = 1_000;
 
@@ -30,7 +36,7 @@ function toText(bits: number): string {
   return [bits >>> 24, (bits >>> 16) & 255, (bits >>> 8) & 255, bits & 255].join('.');
 }
 
-/** Whether it is the address of one host in class A to C, as the TCP/IP property sheet accepts it. Loopback is none. */
+/** Whether this is a class A, B or C address that the TCP/IP property sheet accepts. Loopback is excluded. */
 export function isValidAddress(text: string): boolean {
   const bits = toBits(text);
   if (bits === null) return false;
@@ -38,7 +44,7 @@ export function isValidAddress(text: string): boolean {
   return first >= 1 && first <= 223 && first !== 127;
 }
 
-/** Whether it is a subnet mask: ones, then zeros, with room for two hosts. */
+/** Whether this is a contiguous subnet mask that allows at least two hosts. */
 export function isValidMask(text: string): boolean {
   const bits = toBits(text);
   if (bits === null || bits === 0) return false;
@@ -46,14 +52,17 @@ export function isValidMask(text: string): boolean {
   return hosts >= 3 && (hosts & (hosts + 1)) === 0;
 }
 
-/** The network part of an address, `10.0.0.0` for `10.0.0.7` under `255.0.0.0`; empty when either is not a quad. */
+/**
+ * Applies the mask to the address, so `10.0.0.7` and `255.0.0.0` give `10.0.0.0`. Returns an empty string for
+ * malformed input.
+ */
 export function networkAddress(address: string, mask: string): string {
   const host = toBits(address);
   const bits = toBits(mask);
   return host === null || bits === null ? '' : toText((host & bits) >>> 0);
 }
 
-/** Whether the host part is neither all zeros nor all ones: those mean the network and everybody in it. */
+/** Whether the address is neither the subnet's network address nor its broadcast address. */
 export function isHostOf(address: string, mask: string): boolean {
   const host = toBits(address);
   const bits = toBits(mask);
@@ -62,7 +71,7 @@ export function isHostOf(address: string, mask: string): boolean {
   return part !== 0 && part !== ~bits >>> 0;
 }
 
-/** Whether two addresses lie in the subnet that the mask cuts out. */
+/** Whether two addresses are in the same subnet under the given mask. */
 export function sameSubnet(a: string, b: string, mask: string): boolean {
   const [hostA, hostB, bits] = [toBits(a), toBits(b), toBits(mask)];
   if (hostA === null || hostB === null || bits === null) return false;

@@ -2,12 +2,12 @@ import { type ChartStep, invariant, pathOf, type QueuedEvent, startChart, stepCh
 import type { MachineSpec } from './machine-spec.ts';
 import type { Tx } from './tx.ts';
 
-/** Ms of a delay; null = it never ends. */
+/** Resolves a named delay to milliseconds. Null means that the timer never fires. */
 function delayOf(tx: Tx, spec: MachineSpec, chartId: string, name: string): number | null {
   const own = spec.delays?.[name];
   if (own !== undefined) return own(tx, chartId);
   const value = (tx.world.timing as unknown as Record<string, unknown>)[name];
-  invariant(typeof value === 'number', `no timing ${name}`);
+  invariant(typeof value === 'number', `unknown delay ${name}`);
   return value;
 }
 
@@ -28,12 +28,12 @@ function applyStep(tx: Tx, spec: MachineSpec, chartId: string, step: ChartStep, 
   if (from !== to) spec.onChange?.(tx, chartId, from, to);
 }
 
-/** Brings a chart to life in its machine's initial state. */
+/** Creates a statechart instance in its initial state and runs its entry effects. */
 export function beginChart(tx: Tx, chartId: string, spec: MachineSpec, input?: unknown): void {
   applyStep(tx, spec, chartId, startChart(spec.machine, input), '');
 }
 
-/** Delivers an event to a chart, with the facts of this instant. An event that no state takes changes nothing. */
+/** Delivers an event to a statechart with the current guard inputs. Unhandled events are ignored. */
 export function deliverToChart(tx: Tx, chartId: string, spec: MachineSpec, event: QueuedEvent): void {
   const chart = tx.world.charts[chartId];
   if (chart === undefined) return;

@@ -1,7 +1,7 @@
 import { pathOf } from '#kernel';
 import type { World } from './world.ts';
 
-/** Dotted path of a chart's state; empty when there is no such chart. */
+/** Returns a statechart's current state as a dotted path, or an empty string if the chart does not exist. */
 export function chartPath(world: World, id: string): string {
   const chart = world.charts[id];
   return chart === undefined ? '' : pathOf(chart.value);

@@ -2,15 +2,18 @@ import { z } from 'zod/mini';
 import type { PortId } from './ids.ts';
 import { type ReasonCode, type ReasonParams, refused, type Verdict } from './reasons.ts';
 
-/** A refusal, or nothing. */
+/** The result of a check: a rejection, or null if the check passed. */
 export type Refusal = Extract<Verdict, { ok: false }> | null;
 
-/** A refusal when the condition is true. */
+/** Returns a rejection if the condition is true, or null otherwise. */
 export function refuseIf(condition: boolean, reason: ReasonCode, params: ReasonParams = {}): Refusal {
   return condition ? (refused(reason, params) as Refusal) : null;
 }
 
-/** The first refusal of a list of checks, in the order in which the product would complain; allowed when there is none. */
+/**
+ * Returns the first rejection, or allows the command if all checks pass. List checks in the order in which
+ * the real product reports errors.
+ */
 export function judge(checks: readonly (() => Refusal)[]): Verdict {
   for (const check of checks) {
     const refusal = check();
@@ -19,7 +22,7 @@ export function judge(checks: readonly (() => Refusal)[]): Verdict {
   return { ok: true, warnings: [] };
 }
 
-/** A name that people type: not empty, not too long. */
+/** Rejects a name that is blank, is too long or contains invalid characters. */
 export function goodName(name: string, longest = 100): Refusal {
   return (
     refuseIf(name.trim() === '', 'name.empty') ??
@@ -28,15 +31,15 @@ export function goodName(name: string, longest = 100): Refusal {
   );
 }
 
-/** Rows that `query` has already found. */
+/** Returns a value that the command's `query` has already verified. Throws if it is undefined. */
 export function must<T>(row: T | undefined): T {
-  if (row === undefined) throw new Error('a command ran without its query');
+  if (row === undefined) throw new Error('a required value is missing; validate the command first');
   return row;
 }
 
-/** Schema of a socket, `NODE1/nic1`. Whether there is one of this name is for the command's `query`. */
+/** The schema for a port ID such as `NODE1/nic1`. The command's `query` checks that the port exists. */
 export const portField = z.string().check(z.minLength(1)) as z.ZodMiniType<string> as z.ZodMiniType<PortId>;
 
-/** Schema of a command with one name. */
+/** Builds the schema for a command whose only field is a nonempty name. */
 export const nameOnly = <K extends string>(key: K) =>
   z.strictObject({ [key]: z.string().check(z.minLength(1)) } as Record<K, z.ZodMiniString>);

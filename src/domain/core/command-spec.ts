@@ -4,15 +4,17 @@ import type { Verdict } from './reasons.ts';
 import type { Tx } from './tx.ts';
 import type { World } from './world.ts';
 
-/** A command: its type and its fields, named as people name things, so that logs and level files can be read. */
+/**
+ * The base type of all commands. They refer to objects by name, so that logs and level files are readable.
+ */
 export interface AnyCommand {
   readonly type: string;
 }
 
-/** A command without its type: what long work keeps of the command that began it. */
+/** A command's fields without `type`. Jobs store these as their payload. */
 export type FieldsOf<C extends AnyCommand> = Omit<C, 'type'>;
 
-/** What a schema makes of a type: a field that may be absent may be undefined too. */
+/** The type that a schema outputs for `T`, in which optional fields can also be undefined. */
 type Parsed<T> = T extends readonly (infer E)[]
   ? readonly Parsed<E>[]
   : T extends object
@@ -20,26 +22,32 @@ type Parsed<T> = T extends readonly (infer E)[]
     : T;
 type OptionalOf<T, K extends keyof T> = Record<never, never> extends Pick<T, K> ? undefined : never;
 
-/** A schema for each field of the command, optional ones included: a field without one would be taken live and lost in a save. */
+/**
+ * Requires a schema for every field, including optional ones. Otherwise, a field would work during play but
+ * be lost from saves.
+ */
 type FieldSchemas<C extends AnyCommand> = {
   readonly [K in Exclude<keyof C, 'type'>]-?: z.ZodMiniType<Parsed<C[K]> | OptionalOf<C, K>>;
 };
 
-/** Everything the engine knows about one command. One file each; `engine/command-specs.ts` lists them. */
+/** The definition of a command. Each has its own file and is registered in `engine/command-specs.ts`. */
 export interface CommandSpec<C extends AnyCommand> {
   readonly type: C['type'];
-  /** Fields besides `type`. Unknown keys are refused. Made when first asked for: a room opens without any of them. */
+  /**
+   * The schema for all fields except `type`. It rejects unknown keys. It is built lazily, because opening a
+   * level does not need it.
+   */
   readonly schema: () => z.ZodMiniObject<FieldSchemas<C>>;
-  /** Where the product has it: console and menu, for `sim commands` and the docs. */
+  /** The console and menu path in the real product, shown by `sim commands` and in the docs. */
   readonly place: string;
-  /** The only ones who may give it; absent = everybody, the trainee included. */
+  /** The actors that may issue the command. If absent, anyone can, including the trainee. */
   readonly by?: readonly Exclude<Actor, `trainee:${string}`>[];
-  /** Spelling at a command prompt, where the product has one. */
+  /** The equivalent command line, if the real product has one. */
   readonly prompt?: string;
-  /** It changes the cluster database (Q-34), which it cannot while the quorum disk is full (Q-50). */
+  /** The command writes to the cluster database (Q-34), so it fails while the quorum disk is full (Q-50). */
   readonly writesDatabase?: true;
-  /** What would happen; changes nothing. */
+  /** Validates the command without changing the world. */
   readonly query: (world: World, command: C) => Verdict;
-  /** Carries it out. Only called when `query` allowed it at this instant. */
+  /** Applies the command. Called only immediately after `query` has allowed it. */
   readonly execute: (tx: Tx, command: C) => void;
 }

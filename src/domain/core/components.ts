@@ -1,8 +1,11 @@
-/** Points joined into components. A component is named after its smallest point, so the name does not hang on the order of joining. */
+/**
+ * Tracks connected components. Each is identified by its smallest element, so results do not depend on the
+ * order of joins.
+ */
 export class Components {
   private readonly above = new Map<string, string>();
 
-  /** Puts two points into one component. */
+  /** Merges the components that contain `a` and `b`. */
   join(a: string, b: string): void {
     const one = this.nameOf(a);
     const other = this.nameOf(b);
@@ -11,7 +14,7 @@ export class Components {
     else this.above.set(one, other);
   }
 
-  /** The component's name; a point that was never joined is its own. */
+  /** Returns the component's representative. An element that was never joined represents itself. */
   nameOf(point: string): string {
     let top = point;
     for (let next = this.above.get(top); next !== undefined; next = this.above.get(top)) top = next;

@@ -1,13 +1,16 @@
 import { minutes, seconds } from '#kernel';
 import type { TimingProfile } from './timing.ts';
 
-/** The durations of Windows Server 2003 and Exchange 2003. [SIM] values are ours where no source gives one; the rest cites its domain id. */
+/**
+ * Default durations for Windows Server 2003 and Exchange 2003. Sourced values cite a fact ID, and [SIM] marks
+ * estimates that have no source.
+ */
 export const defaultTiming: TimingProfile = {
   bootMs: seconds(90), // [SIM]
   shutdownMs: seconds(75), // [SIM]
   interfaceLostMs: 2_400, // W-5
   nodeLostMs: 7_200, // W-6
-  regroupMs: 400, // W-24: five stages together 2 s
+  regroupMs: 400, // W-24: five stages take 2 s in total
   arbitrationWaitMs: seconds(7),
   quorumMountMs: seconds(3), // 10 s after the challenge began
   serviceRestartMs: seconds(60), // W-25, N-23
@@ -78,7 +81,7 @@ export const defaultTiming: TimingProfile = {
     'Local Quorum': [500, 500],
     'Majority Node Set': [500, 500],
     'Microsoft Exchange System Attendant': [5_000, 8_000],
-    'Microsoft Exchange Information Store': [12_000, 25_000], // F-50: 20 to 40 s in all
+    'Microsoft Exchange Information Store': [12_000, 25_000], // F-50: 20 to 40 s for the whole group
     'Microsoft Exchange Message Transfer Agent': [5_000, 10_000],
     'Microsoft Exchange Routing Service': [3_000, 6_000],
     'Microsoft Search Service Instance': [2_000, 4_000],
@@ -89,5 +92,5 @@ export const defaultTiming: TimingProfile = {
   },
   exchangeHealthMs: seconds(10), // E-41
   isAliveTimeoutMs: minutes(3), // E-42
-  logReplayMs: [20_000, 70_000], // F-51: 1 to 5 s a log, about 14 logs uncommitted
+  logReplayMs: [20_000, 70_000], // F-51: about 14 uncommitted logs at 1 to 5 s each
 };

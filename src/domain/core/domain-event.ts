@@ -1,25 +1,25 @@
 import type { SimTime } from '#kernel';
 import type { DomainEventData } from './event-types.ts';
 
-/** What began the chain that led to an event: a trainee's command, a fault, or the passing of time. */
+/** The root cause of an event: a command, a fault or the start of the run. */
 export type Cause =
   | { readonly kind: 'command'; readonly seq: number; readonly actor: string }
   | { readonly kind: 'fault'; readonly fault: string }
   | { readonly kind: 'start' };
 
-/** Something that happened. Facts and codes only; `content/` turns them into text. */
+/** A simulation event. It contains only data and codes, which `content/` formats as text. */
 export type DomainEvent = {
   [T in keyof DomainEventData]: {
     readonly id: number;
     readonly at: SimTime;
     readonly cause: Cause;
     readonly type: T;
-    /** Entity id, or a name, of what it is about. */
+    /** The ID or name of the affected entity. */
     readonly subject: string;
     readonly data: DomainEventData[T];
     readonly severity: Severity;
   };
 }[keyof DomainEventData];
 
-/** How bad it is, as Event Viewer grades it; `debug` is for the timeline only. */
+/** The Event Viewer severity. `debug` events appear only in the timeline. */
 export type Severity = 'debug' | 'info' | 'warning' | 'error';

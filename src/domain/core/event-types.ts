@@ -1,6 +1,9 @@
 import type { ServerRole } from '../windows/directory-roles.ts';
 
-/** Every event of the engine with its data. Names in the data are names, not ids, since a text shows them. */
+/**
+ * Maps each event type to its payload. Payloads use names instead of IDs because they appear in messages.
+ * Numbers in parentheses are Windows event IDs.
+ */
 export interface DomainEventData {
   'cable.connected': { from: string; to: string; cableKind: string };
   'cable.disconnected': { from: string; to: string; cableKind: string };
@@ -24,31 +27,32 @@ export interface DomainEventData {
   'target.forgotten': { node: string; target: string };
   'device.poweredOn': { device: string };
   'device.poweredOff': { device: string };
-  /** Windows is up. */
+  /** Windows has finished starting. */
   'computer.started': { node: string; unexpectedShutdown: boolean };
   'computer.shutDown': { node: string };
-  /** Power lost, or the button held: nothing was saved. */
+  /** The computer lost power or was forced off without a clean shutdown. */
   'computer.died': { node: string };
-  /** Windows no longer answers; only the button helps. */
+  /** Windows stopped responding, and the computer must be power-cycled. */
   'computer.hung': { node: string };
-  /** The disk with Windows is dead. */
   'computer.systemDiskFailed': { node: string };
-  /** B-21. */
+  /** The web service stopped responding (B-21). */
   'computer.webHung': { node: string };
-  /** There is nothing to start on its disk. */
+  /** The system disk has no operating system. */
   'computer.noSystem': { node: string };
   'computer.systemDiskReplaced': { node: string };
-  /** Windows is new and knows neither domain nor cluster (A-15). */
+  /** Windows was reinstalled and has no domain or cluster configuration (A-15). */
   'computer.reinstalled': { node: string };
-  /** A-1: the medium is written; the floppy comes afterwards. */
+  /** The backup media was written. The ASR floppy disk is written separately (A-1). */
   'backup.made': { node: string; backupKind: string; media: string };
   'backup.floppyWritten': { node: string };
-  /** A-7: the computer is as it was when it was backed up. */
+  /** The computer was restored from a backup (A-7). */
   'backup.restored': { node: string; backupKind: string };
-  /** T-16: something came to the loop or left it; all on it wait. */
+  /** A device joined or left the Fibre Channel loop, which pauses all traffic on it (T-16). */
   'loop.initialising': { device: string };
   'loop.ready': { device: string };
-  /** W-36: a port of a team lost its link or has it again; another one carries everything. */
+  /**
+   * A teamed adapter lost or regained its link. Another adapter carries the traffic in the meantime (W-36).
+   */
   'team.linkDown': { node: string; connection: string; port: string };
   'team.linkUp': { node: string; connection: string; port: string };
   'team.formed': { node: string; connection: string; adapters: string };
@@ -58,29 +62,29 @@ export interface DomainEventData {
   'connection.configured': { node: string; connection: string; address: string };
   'connection.enabled': { node: string; connection: string };
   'connection.disabled': { node: string; connection: string };
-  /** W-37: the connection is first now. */
+  /** `connection` is now first in the binding order (W-37). */
   'connection.orderChanged': { node: string; connection: string };
-  /** V-54 (4199): another computer on the wire has the address; Windows disables the connection. */
+  /** Windows disabled the connection because of a duplicate address on the segment: V-54 (4199). */
   'connection.addressConflict': { node: string; connection: string; address: string };
-  /** L-1 to L-4: Setup is done and restarts the computer. */
+  /** Windows Setup finished and is restarting the computer (L-1 to L-4). */
   'windows.installed': { node: string; edition: string };
-  /** Somebody set it, or it was synchronised; both in ms ahead of the domain's. */
+  /** The clock was set or synchronized. `from` and `to` are milliseconds ahead of domain time. */
   'clock.set': { node: string; from: number; to: number };
   /** F-31, V-61 (36). */
   'clock.skewed': { node: string; minutes: number };
-  /** It counts from the next start of Windows on. */
+  /** The service pack takes effect at the next restart. */
   'windows.servicePackInstalled': { node: string; pack: number };
-  /** L-46: it will be a member when Windows starts next. */
+  /** Domain membership takes effect at the next restart (L-46). */
   'domain.joined': { node: string; domain: string };
   'disk.initialised': { disk: number };
   'disk.madeBasic': { disk: number };
   'disk.madeMbr': { disk: number };
   'disk.madeDynamic': { disk: number };
-  /** `volume`: `S:`, or the path of its folder. */
+  /** `volume` is a drive such as `S:` or a mount point path. */
   'volume.formatted': { disk: number; volume: string; label: string };
   'volume.deleted': { disk: number; volume: string };
   'volume.converted': { disk: number; volume: string };
-  /** L-41, L-56, V-57 (55): another computer has written to it as well. Once for each of them. */
+  /** Several computers wrote to the volume (L-41, L-56). Each of them logs V-57 (55). */
   'volume.corrupted': { node: string; disk: number; volume: string };
   /** L-14. */
   'volume.mounted': { disk: number; path: string };
@@ -91,14 +95,14 @@ export interface DomainEventData {
   'account.changed': { account: string };
   'account.passwordReset': { account: string };
   'account.deleted': { account: string };
-  /** `where`: the domain, or the computer whose local group it is. */
+  /** `where` is the domain or, for a local group, the computer. */
   'account.joinedGroup': { account: string; group: string; where: string };
   'account.leftGroup': { account: string; group: string; where: string };
   'account.rightGranted': { account: string; right: string; node: string };
   'account.rightTaken': { account: string; right: string; node: string };
   'account.loggedOn': { account: string; node: string };
   'account.loggedOff': { account: string; node: string };
-  /** E-35; `role` `none` = it has none any more. */
+  /** A `role` of `none` means that the account's role was removed (E-35). */
   'account.exchangeRoleSet': { account: string; role: string };
   'job.started': { job: string; jobKind: string; node: string };
   'job.finished': { job: string; jobKind: string; node: string };
@@ -112,9 +116,9 @@ export interface DomainEventData {
   /** V-38 (1135). */
   'node.removed': { node: string; on: string };
   'node.evicted': { node: string };
-  /** N-32a: it heard at its start that it was evicted, and is a computer of no cluster now. */
+  /** The node discovered at startup that it was evicted, and cleared its cluster configuration (N-32a). */
   'node.cleanedUp': { node: string };
-  /** N-32: its last node has gone. */
+  /** The last node was removed (N-32). */
   'cluster.removed': { cluster: string; node: string };
   /** V-3 (1009). */
   'node.couldNotJoinOrForm': { node: string };
@@ -122,13 +126,13 @@ export interface DomainEventData {
   'node.joinFailed': { node: string };
   /** V-29 (1079). */
   'node.cannotReachMembers': { node: string };
-  /** V-2 (1006), V-27 (1073): left out by a regroup (W-25). */
+  /** A regroup excluded the node (W-25). Logged as V-2 (1006) and V-27 (1073). */
   'node.poisoned': { node: string };
   /** V-50 (7000, 7013), V-53 (5719). */
   'service.logonFailed': { node: string; wrongPassword: boolean };
-  /** V-50 (7000): the account may not do what the service has to (F-26, L-47, L-48). */
+  /** The service account lacks required rights (F-26, L-47, L-48). Logged as V-50 (7000). */
   'service.rightsMissing': { node: string; account: string; rights: string };
-  /** N-34, N-36: the watchdog ends a service that answers nobody. */
+  /** The watchdog terminated an unresponsive Cluster service (N-34, N-36). */
   'service.hung': { node: string };
   'service.stopped': { node: string; orderly: boolean };
   /** V-33 (1123). */
@@ -142,7 +146,7 @@ export interface DomainEventData {
   'interface.up': { node: string; network: string; on: string };
   /** V-37 (1130). */
   'network.down': { network: string; on: string };
-  /** I-1: a node has an adapter in a subnet that the cluster did not know; and no node has one there any more. */
+  /** A network is found when its subnet gains its first adapter, and is gone when it loses its last (I-1). */
   'network.found': { network: string };
   'network.gone': { network: string };
   /** V-36 (1129). */
@@ -167,14 +171,14 @@ export interface DomainEventData {
   'resource.created': { resource: string; resourceType: string; group: string };
   'resource.deleted': { resource: string };
   'resource.stateChanged': { resource: string; group: string; node: string; from: string; to: string };
-  /** What it depends on is there: it begins to come online (R-20). */
+  /** The resource's dependencies are online, and it has begun to start (R-20). */
   'resource.starting': { resource: string; group: string; node: string };
   'registry.valueSet': { node: string; key: string; name: string };
   'checkpoint.added': { resource: string; key: string };
   'checkpoint.removed': { resource: string; key: string };
-  /** R-59: the owner's values went to the quorum. */
+  /** The owner's registry values were saved to the quorum (R-59). */
   'checkpoint.saved': { resource: string; key: string; node: string };
-  /** R-59: the saved values went into the owner's registry. */
+  /** The saved values were restored to the owner's registry (R-59). */
   'checkpoint.restored': { resource: string; key: string; node: string };
   /** V-8 (1024). */
   'checkpoint.notRestored': { resource: string; key: string; node: string };
@@ -184,21 +188,21 @@ export interface DomainEventData {
   'resource.duplicateName': { resource: string; group: string; node: string; name: string };
   /** V-45 (1196). */
   'resource.dnsNotRegistered': { resource: string; group: string; node: string; required: boolean };
-  /** V-48 (1211); V-44 (1194) when the object has yet to be made, V-47 (1207) when it is there. */
+  /** Logged as V-48 (1211), plus V-44 (1194) for a new computer object or V-47 (1207) for an existing one. */
   'resource.noComputerObject': { resource: string; group: string; node: string; existed: boolean };
-  /** O-7: a computer object of the name exists, and the resource does without Kerberos. */
+  /** A computer object with this name exists, but Kerberos is disabled on the resource (O-7). */
   'resource.kerberosMissing': { resource: string; group: string; node: string; name: string };
-  /** V-18 (1051): neither NetBIOS nor DNS takes the name. */
+  /** V-18 (1051): the name could not be registered with either NetBIOS or DNS. */
   'resource.nowhereToRegister': { resource: string; group: string; node: string };
   /** V-28 (1077). */
   'resource.interfaceFailed': { resource: string; group: string; node: string };
-  /** V-15: its address (1047) or its mask (1046) is none. */
+  /** V-15: the IP address (1047) or subnet mask (1046) is invalid. */
   'resource.addressInvalid': { resource: string; group: string; node: string; part: 'address' | 'mask' };
   /** V-15 (1048). */
   'resource.adapterInvalid': { resource: string; group: string; node: string };
-  /** V-20: not made (1053), or found broken by its check (1055). */
+  /** V-20: the share could not be created (1053) or failed a health check (1055). */
   'resource.shareFailed': { resource: string; group: string; node: string; made: boolean };
-  /** L-15 (1183): the disk is online, but not under its path. */
+  /** L-15 (1183): the disk is online but is not accessible through its mount point. */
   'resource.mountPointInvalid': { resource: string; group: string; node: string; path: string };
   /** V-9 (1034), V-10 (1035). */
   'resource.diskNotFound': { resource: string; group: string; node: string };
@@ -218,9 +222,12 @@ export interface DomainEventData {
   'exchange.checkFailed': { resource: string; node: string };
   /** V-85 (2114). */
   'exchange.noDirectory': { resource: string; node: string };
-  /** O-52, O-53, V-85 (2102, 2103, 2104, 9154): no domain controller answers a server that runs; `again`: still not. */
+  /**
+   * A running server cannot reach any domain controller (O-52, O-53). `again` marks a repeated report. Logged
+   * as V-85 (2102, 2103, 2104, 9154).
+   */
   'directory.silent': { resource: string; node: string; again: boolean };
-  /** O-55, O-56, V-85 (2102, 2114): a new choice found none either. */
+  /** Rediscovery also failed to find a domain controller (O-55, O-56). Logged as V-85 (2102, 2114). */
   'directory.notFound': { resource: string; node: string };
   /** O-58, V-85 (2081). */
   'directory.found': { resource: string; node: string };
@@ -233,22 +240,22 @@ export interface DomainEventData {
   'store.created': { server: string; storageGroup: string; store: string };
   'store.mounted': { server: string; storageGroup: string; store: string };
   'store.dismounted': { server: string; storageGroup: string; store: string };
-  /** `path`: the database that stays behind. */
+  /** `path` is the database file, which remains on disk. */
   'store.deleted': { server: string; storageGroup: string; store: string; path: string };
-  /** `path`: where its logs stay. */
+  /** `path` is the folder in which the logs remain. */
   'storageGroup.deleted': { server: string; storageGroup: string; path: string };
   'store.publicStoreChanged': { server: string; store: string; publicServer: string };
   /** E-68. */
   'server.roleTaken': { server: string; serverRole: ServerRole };
   'publicFolders.moved': { server: string; toServer: string };
-  /** `path`: the first of the paths that lead nowhere. */
+  /** `path` is the first inaccessible path. */
   'store.pathLost': { server: string; path: string; stores: number };
-  /** `path`: where the database, or the logs, lie now. */
+  /** `path` is the new location of the database or logs. */
   'database.moved': { server: string; store: string; path: string };
-  /** `left`: those that stayed; `items`: unreadable ones that were skipped. */
+  /** `left` counts the mailboxes that were not moved, and `items` counts the skipped corrupt items. */
   'mailboxes.moved': { server: string; toServer: string; moved: number; left: number; items: number };
   'protocol.changed': { server: string; protocol: string };
-  /** E-73: the log was on a local drive of the node that no longer runs the server. */
+  /** The protocol log remains on the previous owner's local drive (E-73). */
   'protocol.logLeftBehind': { server: string; from: string; to: string };
   'server.monitoringChanged': { server: string };
   /** E-75. */
@@ -265,11 +272,11 @@ export interface DomainEventData {
   'group.offline': { group: string; node: string };
   'group.failed': { group: string; node: string };
   'exchange.installed': { node: string; path: string };
-  /** E-71: `last`: no other node of the cluster has Exchange, so that its resource types are gone as well. */
+  /** `last` means that no other node has Exchange, so its resource types were also removed (E-71). */
   'exchange.removed': { node: string; last: boolean };
-  /** E-77: Setup replaced the program files of Exchange 2000. */
+  /** Setup replaced the Exchange 2000 program files (E-77). */
   'exchange.upgraded': { node: string; path: string };
-  /** The choices of Setup were written into a file instead of being carried out. */
+  /** Setup saved the selected options to an answer file instead of installing. */
   'exchange.answersRecorded': { node: string; file: string };
   'evs.created': { evs: string; group: string };
   'nlb.created': { nlb: string; address: string };
@@ -293,14 +300,14 @@ export interface DomainEventData {
   'goexchange.missed': { node: string; job: string };
   'mail.waits': { evs: string };
   'mail.flows': { evs: string };
-  /** A-17: the object was still in the directory (E-70). */
+  /** A server object left in Active Directory was reused (A-17, E-70). */
   'evs.reused': { evs: string; group: string };
   /** E-69. */
   'evs.removed': { evs: string; group: string };
   /** E-77. */
   'evs.upgraded': { evs: string; group: string };
   'users.connected': { evs: string; users: number };
-  /** The files of their databases are gone for good. */
+  /** The database files for these mailboxes were permanently lost. */
   'mail.destroyed': { evs: string; mailboxes: number };
   'users.lost': { evs: string; users: number };
   'users.restored': { evs: string; users: number; minutes: number };
@@ -308,9 +315,9 @@ export interface DomainEventData {
   'risk.ended': { minutes: number };
   'fault.struck': { fault: string; faultKind: string; hit: string };
   'fault.healed': { fault: string; hit: string };
-  /** A fault that came and went is over without anybody's doing. */
+  /** A transient fault ended without intervention. */
   'fault.passed': { fault: string; hit: string };
-  /** `fault`: what the account of causes calls the deed. */
+  /** `fault` identifies the colleague's action as a cause in the ledger. */
   'colleague.acted': { fault: string; command: string };
   'technician.called': { faultKind: string; hit: string; minutes: number };
   'technician.mended': { faultKind: string; hit: string };
@@ -321,5 +328,4 @@ export interface DomainEventData {
   'level.ended': { outcome: string };
 }
 
-/** The name of an event. */
 export type DomainEventType = keyof DomainEventData;

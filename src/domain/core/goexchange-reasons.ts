@@ -1,4 +1,4 @@
-/** Why a command of GOexchange, or one about a store in its hands, is refused or warned about. */
+/** Rejection and warning codes for GOexchange commands and for stores under GOexchange maintenance. */
 export const goExchangeReasons = [
   'store.inMaintenance',
   'store.damaged',

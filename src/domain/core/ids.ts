@@ -1,31 +1,34 @@
-/** A computer that can be a node of a cluster, by its name. */
+/** Identifies a computer by name, whether or not it has joined a cluster. */
 export type NodeId = `node:${string}`;
 /** A piece of hardware in a rack. */
 export type DeviceId = `dev:${string}`;
-/** A port of a device: `<device name>/<port>`, for example `NODE1/nic1`. Used as it is in commands and level files. */
+/**
+ * A port in the form `<device name>/<port>`, such as `NODE1/nic1`. Commands and level files use the same
+ * form.
+ */
 export type PortId = `${string}/${string}`;
 /** A cable between two ports. */
 export type CableId = `cable:${string}`;
-/** A network connection of Windows: one for each LAN port of a server. */
+/** A Windows network connection. A server has one for each LAN port. */
 export type NicId = `nic:${string}`;
 /** A disk (LUN) that a storage array presents. */
 export type DiskId = `disk:${string}`;
-/** An account in the directory. */
+/** An Active Directory account. */
 export type AccountId = `acct:${string}`;
-/** A network as the cluster sees it. */
+/** A cluster network. */
 export type NetworkId = `net:${string}`;
-/** A cluster group. The id stays when the group is renamed. */
+/** A cluster group. Renaming the group does not change its ID. */
 export type GroupId = `grp:${string}`;
-/** A cluster resource. The id stays when the resource is renamed. */
+/** A cluster resource. Renaming the resource does not change its ID. */
 export type ResourceId = `res:${string}`;
 /** An Exchange virtual server. */
 export type EvsId = `evs:${string}`;
-/** Long work with progress: booting, formatting, a wizard's own work, Setup. */
+/** A long-running operation that reports progress, such as formatting a disk or running Setup. */
 export type JobId = `job:${string}`;
-/** A fault that a level plans or that was injected. */
+/** A fault that a level schedules or an instructor injects. */
 export type FaultId = `fault:${string}`;
 
-/** Everything that has an entry in the world's tables. */
+/** The ID of any row in the world's entity tables. */
 export type EntityId =
   | NodeId
   | DeviceId
@@ -41,16 +44,13 @@ export type EntityId =
   | JobId
   | FaultId;
 
-/** The id of the computer with this name. */
 export const nodeId = (name: string): NodeId => `node:${name}`;
-/** The id of the device with this name. */
 export const deviceId = (name: string): DeviceId => `dev:${name}`;
-/** The port of a device, by the device's name and the port's own. */
 export const portId = (device: string, port: string): PortId => `${device}/${port}`;
-/** The network connection that sits on a LAN port. */
+/** Returns the ID of the network connection on a LAN port. */
 export const nicId = (port: PortId): NicId => `nic:${port}`;
 
-/** The name part of an id: what people call the thing when it cannot be renamed. */
+/** Returns the name in a node or device ID. These entities cannot be renamed. */
 export function nameOf(id: NodeId | DeviceId): string {
   return id.slice(id.indexOf(':') + 1);
 }

@@ -2,18 +2,20 @@ import type { AnyStateMachine } from 'xstate';
 import type { Tx } from './tx.ts';
 import type { World } from './world.ts';
 
-/** Carries out a named action of a machine. */
+/** Implements a state machine's named action. */
 export type Effect = (tx: Tx, chartId: string, params: Readonly<Record<string, unknown>>) => void;
 
-/** One machine with all that the engine needs to run its charts. */
+/** A state machine definition and the callbacks that connect it to the world. */
 export interface MachineSpec {
   readonly machine: AnyStateMachine;
-  /** Facts that go with every event, computed on delivery: guards never look at the world. */
+  /** Computes the guard inputs when an event is delivered. Guards never read the world directly. */
   readonly facts: (world: World, chartId: string) => Readonly<Record<string, unknown>>;
-  /** What each named action does. */
+  /** The action implementations, by name. */
   readonly effects: Readonly<Record<string, Effect>>;
-  /** Delays that depend on the chart, null = never; the others come from the world's timing by name. */
+  /**
+   * Per-instance delays, where null disables the timer. Other delays are looked up by name in `world.timing`.
+   */
   readonly delays?: Readonly<Record<string, (tx: Tx, chartId: string) => number | null>>;
-  /** Called after the chart's state path changed, effects included. */
+  /** Called after the state path has changed and the effects have run. */
   readonly onChange?: (tx: Tx, chartId: string, from: string, to: string) => void;
 }

@@ -1,6 +1,8 @@
 import { goExchangeReasons } from './goexchange-reasons.ts';
 
-/** Why a command is refused or warned about. `content` maps each to a text in the product's terms; params fill its placeholders. */
+/**
+ * Codes for command rejections and warnings. `content` maps each to a message and fills in its parameters.
+ */
 export const reasonCodes = [
   // wiring
   'port.unknown',
@@ -358,27 +360,29 @@ export const reasonCodes = [
   'command.notAllowed',
 ] as const;
 
-/** A reason's code. */
 export type ReasonCode = (typeof reasonCodes)[number];
 
-/** Values that a reason's text shows. */
+/** Values for the placeholders in a reason's message. */
 export type ReasonParams = Readonly<Record<string, string | number>>;
 
-/** A reason with its values. */
+/** A rejection or warning code and its message parameters. */
 export interface Reason {
   readonly reason: ReasonCode;
   readonly params: ReasonParams;
 }
 
-/** What a command would do, or why it may not: greys menus, fills tooltips, stops wizards. */
+/**
+ * The result of validating a command. The UI uses it to disable menu items, show tooltips and block wizard
+ * pages.
+ */
 export type Verdict =
   | { readonly ok: true; readonly warnings: readonly Reason[]; readonly simSeconds?: number }
   | { readonly ok: false; readonly reason: ReasonCode; readonly params: ReasonParams };
 
-/** Nothing stands against it. */
+/** The verdict that allows a command without warnings. */
 export const allowed: Verdict = { ok: true, warnings: [] };
 
-/** A refusal. */
+/** Creates a verdict that rejects a command. */
 export function refused(reason: ReasonCode, params: ReasonParams = {}): Verdict {
   return { ok: false, reason, params };
 }

@@ -1,26 +1,26 @@
 import type { NodeId } from './ids.ts';
 
-/** A network on which frames no longer pass between some nodes although every link is up. */
+/** A fault that blocks traffic between some nodes on a network while all links stay up. */
 export interface NetworkCut {
-  /** The connections' network address. */
+  /** The affected subnet's network address. */
   readonly subnet: string;
-  /** Sets of nodes that do not hear each other there. */
+  /** The sides of the partition. Nodes on different sides cannot communicate over this subnet. */
   readonly between: readonly (readonly NodeId[])[];
 }
 
-/** What the world outside of the cluster does to it. Faults change it; nothing in the room does. */
+/** Network conditions outside the cluster. Only faults change them. */
 export interface Surroundings {
   readonly cuts: readonly NetworkCut[];
-  /** Network addresses on which outside hosts answer no echo request (W-17, W-19). */
+  /** The subnets on which external hosts do not answer ICMP echo requests (W-17, W-19). */
   readonly silentSubnets: readonly string[];
-  /** Addresses and names that a foreign machine uses as well (F-21, F-22). */
+  /** Conflicting addresses and names that an external computer uses (F-21, F-22). */
   readonly foreignAddresses: readonly string[];
   readonly foreignNames: readonly string[];
-  /** DNS takes no registrations (F-23). */
+  /** Whether DNS registration fails (F-23). */
   readonly dnsDown: boolean;
 }
 
-/** Everything outside is well. */
+/** The default environment, with no faults. */
 export const calmSurroundings: Surroundings = {
   cuts: [],
   silentSubnets: [],

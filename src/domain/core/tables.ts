@@ -6,7 +6,7 @@ import type { Entities, EntityKind, World } from './world.ts';
 
 type Row<K extends EntityKind> = Entities[K][keyof Entities[K]];
 
-/** Tables never change, so what follows from one is worked out once and kept for as long as the table lives. */
+/** Memoizes a function of an immutable table. Each result is cached until its table is garbage-collected. */
 export function keptWith<T extends object, R>(compute: (table: T) => R): (table: T) => R {
   const kept = new WeakMap<T, { readonly result: R }>();
   return (table) => {
@@ -20,60 +20,53 @@ export function keptWith<T extends object, R>(compute: (table: T) => R): (table:
 
 const rowsOf = keptWith((table: object): readonly unknown[] => Object.values(table));
 
-/** All rows of a table, in the order in which they were added. */
+/** Returns all rows of a table in insertion order. */
 export function rows<K extends EntityKind>(world: World, kind: K): readonly Row<K>[] {
   return rowsOf(world.entities[kind]) as readonly Row<K>[];
 }
 
-/** Windows names are the same whatever their case. */
+/** Compares names case-insensitively, as Windows does. */
 export function sameName(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
 }
 
-/** Windows names do not mind case. */
+/** Finds a row by name, ignoring case. */
 function byName<K extends EntityKind>(world: World, kind: K, name: string): Row<K> | undefined {
   return rows(world, kind).find((row) => sameName((row as { name: string }).name, name));
 }
 
-/** The computer with this name. */
 export const nodeNamed = (world: World, name: string): ComputerNode | undefined =>
   byName(world, 'node', name);
 
-/** The device with this name. */
 export const deviceNamed = (world: World, name: string): Device | undefined => byName(world, 'device', name);
 
-/** The group with this name. */
 export const groupNamed = (world: World, name: string): Group | undefined => byName(world, 'group', name);
 
-/** The resource with this name. */
 export const resourceNamed = (world: World, name: string): Resource | undefined =>
   byName(world, 'resource', name);
 
-/** The cluster network with this name. */
 export const networkNamed = (world: World, name: string): ClusterNetwork | undefined =>
   byName(world, 'network', name);
 
-/** The EVS with this name. */
 export const evsNamed = (world: World, name: string): ExchangeVirtualServer | undefined =>
   byName(world, 'evs', name);
 
-/** Ports of a device in the order of its panel. */
+/** Returns a device's ports in panel order. */
 export function portsOf(world: World, device: Device): readonly Port[] {
   return device.ports.map((id) => world.entities.port[id]).filter((port) => port !== undefined);
 }
 
-/** The cable in a port, if any. */
+/** Returns the cable that is plugged into a port, if any. */
 export function cableAt(world: World, port: string): Cable | undefined {
   return rows(world, 'cable').find((cable) => cable.from === port || cable.to === port);
 }
 
-/** The disk that bears this drive letter. */
 export function diskWithLetter(world: World, letter: string): Disk | undefined {
   if (letter === '') return undefined;
   return rows(world, 'disk').find((disk) => disk.volume !== null && sameName(disk.volume.letter, letter));
 }
 
-/** The number of the next one: above those of the rows that are there. */
+/** Returns the highest existing serial number plus one. */
 export function nextSerial(among: readonly { readonly serial: number }[]): number {
   return among.reduce((highest, { serial }) => Math.max(highest, serial), 0) + 1;
 }

@@ -5,7 +5,7 @@ import type { World } from './world.ts';
 const timeOfDay = /^([01]\d|2[0-3]):([0-5]\d)$/;
 const dayMs = hours(24);
 
-/** Ms until it is next this time of day; null for what is no time of day. */
+/** Returns the milliseconds until the next occurrence of an `HH:MM` time, or null if the text is invalid. */
 export function untilTimeOfDay(world: World, text: string): number | null {
   const found = timeOfDay.exec(text);
   if (found === null) return null;
@@ -14,7 +14,7 @@ export function untilTimeOfDay(world: World, text: string): number | null {
   return (wanted - now + dayMs) % dayMs;
 }
 
-/** A time of day, where one is given, is written as `22:00`. */
+/** Checks that an optional time of day is in 24-hour `HH:MM` format. */
 export function timeRefusal(world: World, time: string | undefined): Refusal {
   const isWrong = time !== undefined && untilTimeOfDay(world, time) === null;
   return refuseIf(isWrong, 'time.invalid', { time: time ?? '' });

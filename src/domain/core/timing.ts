@@ -1,71 +1,76 @@
-/** Every duration of the simulated products, in ms. A level may override single values. Each value names its domain id. */
+/** The simulated products' durations, in milliseconds. A level can override individual values. */
 export interface TimingProfile {
-  /** Server from power button to Windows running [SIM]. */
+  /** The time from power-on until Windows is running [SIM]. */
   readonly bootMs: number;
-  /** Orderly shutdown of Windows [SIM]. */
+  /** The duration of a clean Windows shutdown [SIM]. */
   readonly shutdownMs: number;
-  /** W-5: two intervals missed. */
+  /** An interface is considered lost after two missed heartbeats (W-5). */
   readonly interfaceLostMs: number;
-  /** W-6: six intervals missed. */
+  /** A node is considered lost after six missed heartbeats (W-6). */
   readonly nodeLostMs: number;
-  /** W-24: one of the five stages of a regroup. */
+  /** The duration of each of the five regroup stages (W-24). */
   readonly regroupMs: number;
-  /** Q-16. */
+  /** How long a challenger waits for the quorum owner to renew its reservation (Q-16). */
   readonly arbitrationWaitMs: number;
-  /** Q-18 less Q-16: from the reservation to the quorum being online. */
+  /** The time from reserving the quorum disk until it is online (Q-18 minus Q-16). */
   readonly quorumMountMs: number;
-  /** W-25, N-23. */
+  /** The delay before a failed Cluster service restarts (W-25, N-23). */
   readonly serviceRestartMs: number;
-  /** Cluster service: process start to the search for sponsors [SIM]. */
+  /** The time from starting the Cluster service until it looks for a sponsor [SIM]. */
   readonly serviceStartMs: number;
-  /** N-26: authentication, version check, database copy [SIM]. */
+  /** The time to authenticate, check versions and copy the database when joining (N-26) [SIM]. */
   readonly joinMs: number;
-  /** N-24 steps 5 and 6 [SIM]. */
+  /** The time to form the cluster (N-24 steps 5 and 6) [SIM]. */
   readonly formMs: number;
-  /** Orderly stop of the service, once its groups are gone [SIM]. */
+  /** The time to stop the Cluster service after its groups have moved [SIM]. */
   readonly serviceStopMs: number;
   /** N-34: ClusSvcHeartbeatTimeout. */
   readonly serviceHangMs: number;
-  /** T-16: how long a Fibre Channel loop carries nothing after something on it came or went. */
+  /** How long a Fibre Channel loop is unavailable after a device joins or leaves (T-16). */
   readonly loopInitialisationMs: number;
   readonly createClusterMs: number;
   readonly addNodeMs: number;
   readonly installExchangeMs: number;
   readonly removeExchangeMs: number;
-  /** Windows Setup, text mode and graphical part, up to the restart. */
+  /** The duration of text-mode and GUI-mode Windows Setup, up to the restart. */
   readonly installWindowsMs: number;
   readonly windowsComponentsMs: number;
   readonly prepareForestMs: number;
   readonly prepareDomainMs: number;
   readonly formatVolumeMs: number;
-  /** A backup of all that a computer starts from, and of the System State alone [SIM]. */
+  /** The durations of an ASR backup and a System State backup [SIM]. */
   readonly asrBackupMs: number;
   readonly systemStateBackupMs: number;
-  /** Automated System Recovery, from the floppy to the last restart [SIM]. */
+  /** The duration of an Automated System Recovery restore, up to the final restart [SIM]. */
   readonly restoreNodeMs: number;
-  /** Windows from the CD, with nothing on it [SIM]. */
+  /** The duration of a clean Windows installation from CD [SIM]. */
   readonly reinstallWindowsMs: number;
   readonly restoreSystemStateMs: number;
-  /** One mailbox on its way to another store [SIM]. */
+  /** The time to move one mailbox to another store [SIM]. */
   readonly moveMailboxMs: number;
-  /** A GB of a database on its way to another path [SIM]. */
+  /** The time to move 1 GB of a database to another path [SIM]. */
   readonly moveGigabyteMs: number;
-  /** Logs and system files of a storage group on their way to another path [SIM]. */
+  /** The time to move a storage group's logs and system files [SIM]. */
   readonly moveLogsMs: number;
-  /** Q-14: how often an owner renews its reservations, so how late it can notice that a disk is gone. */
+  /**
+   * The disk reservation renewal interval, which is also the longest delay in detecting a lost disk (Q-14).
+   */
   readonly reservationMs: number;
-  /** W-20: from media sense to the IP Address resource's next check, LooksAlive (R-31). */
+  /**
+   * The default LooksAlive interval (R-31). It also determines how soon an IP address fails after link loss
+   * (W-20).
+   */
   readonly looksAliveMs: number;
-  /** R-32. */
+  /** The default IsAlive interval (R-32). */
   readonly isAliveMs: number;
-  /** Online times by resource type, drawn between the two [F-50]. */
+  /** The range of random startup times for each resource type (F-50). */
   readonly onlineMs: Readonly<Record<string, readonly [number, number]>>;
-  /** Offline times by resource type [F-50]. */
+  /** The range of random stop times for each resource type (F-50). */
   readonly offlineMs: Readonly<Record<string, readonly [number, number]>>;
-  /** E-41: how often the health thread of Exchange looks. */
+  /** The polling interval of the Exchange health thread (E-41). */
   readonly exchangeHealthMs: number;
-  /** E-42: how long an Exchange resource may answer nothing. */
+  /** How long an Exchange resource can be unresponsive before it fails (E-42). */
   readonly isAliveTimeoutMs: number;
-  /** Replay of logs after an unclean stop, drawn between the two [F-51, E-49]. */
+  /** The range of random log replay times after a dirty shutdown (F-51, E-49). */
   readonly logReplayMs: readonly [number, number];
 }

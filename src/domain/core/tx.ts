@@ -25,35 +25,38 @@ type Row<K extends EntityKind> = Entities[K][keyof Entities[K]];
 type Key<K extends EntityKind> = keyof Entities[K] & string;
 
 /**
- * Tables that were copied for a stretch of the simulation and that nobody outside of it has seen yet: they may be written to.
- * Without it each step of one chart would copy the states of all, and a large cluster would pay for its size at each event.
+ * Copy-on-write tables shared by a batch of transactions. A copy can be mutated until it is exposed outside
+ * the batch. Without this, every transition would copy all statechart states, which is slow in large
+ * clusters.
  */
 export class OwnTables {
   private charts: Record<string, ChartState> | null = null;
   private rng: Record<string, number> | null = null;
   private events: DomainEvent[] | null = null;
 
-  /** The world's charts, to be written to. */
+  /** Returns a writable table of statechart states. */
   chartsOf(world: World): Record<string, ChartState> {
     if (this.charts === null || this.charts !== world.charts) this.charts = { ...world.charts };
     return this.charts;
   }
 
-  /** The states of the world's random streams, to be written to. */
+  /** Returns a writable table of random stream states. */
   rngOf(world: World): Record<string, number> {
     if (this.rng === null || this.rng !== world.rng) this.rng = { ...world.rng };
     return this.rng;
   }
 
-  /** The world's events, to be added to: a long run has tens of thousands. */
+  /**
+   * Returns an appendable event list. A long run has tens of thousands of events, so copying is expensive.
+   */
   eventsOf(world: World): DomainEvent[] {
     if (this.events === null || this.events !== world.events) this.events = [...world.events];
     return this.events;
   }
 
   /**
-   * Somebody keeps the world as it is: its tables are copied before the next write. The list of events is not, it only grows;
-   * who keeps a world in the middle of a stretch keeps the number of its events, not the list.
+   * Forces the tables to be copied before the next write, so that the caller can keep a snapshot. The
+   * append-only event list is not copied, so a snapshot taken during a batch must record its length.
    */
   letGo(): void {
     this.charts = null;
@@ -61,20 +64,22 @@ export class OwnTables {
   }
 }
 
-/** One change of the world under way. Rules and commands write through it; readers of `world` see each write at once. */
+/**
+ * A transaction through which rules and commands change the world. Writes are immediately visible in `world`.
+ */
 export class Tx {
-  /** The world as it is now, writes included. Never change it in place. */
+  /** The current world, including this transaction's writes. Never mutate it directly. */
   world: World;
-  /** What began the chain that this change belongs to. */
+  /** The root cause that is attached to this transaction's events. */
   readonly cause: Cause;
-  /** Whether cables, power, links or run states changed, so that dependent facts must be recomputed. */
+  /** Whether a write requires derived state to be recomputed. */
   touched = false;
 
   private readonly before: World;
   private readonly stepped = new Map<string, Set<string>>();
   private readonly own: OwnTables;
 
-  /** `own`: what earlier changes of the same stretch have copied already. */
+  /** `own` holds the tables that earlier transactions in the same batch have already copied. */
   constructor(world: World, cause: Cause, own = new OwnTables()) {
     this.world = world;
     this.before = world;
@@ -82,12 +87,12 @@ export class Tx {
     this.own = own;
   }
 
-  /** Whether one of these tables is another than when the change began. */
+  /** Whether this transaction changed any of these tables. */
   changed(...kinds: readonly EntityKind[]): boolean {
     return kinds.some((kind) => this.world.entities[kind] !== this.before.entities[kind]);
   }
 
-  /** Whether any table but these is another than when the change began. */
+  /** Whether this transaction changed any table other than these. */
   changedBeside(...kinds: readonly EntityKind[]): boolean {
     const { entities } = this.world;
     return (Object.keys(entities) as EntityKind[]).some(
@@ -95,33 +100,33 @@ export class Tx {
     );
   }
 
-  /** Whether the cluster as a whole, or the world outside, is another than when the change began. */
+  /** Whether this transaction changed the cluster configuration or the network environment. */
   changedAround(): boolean {
     const { cluster, surroundings } = this.world;
     return cluster !== this.before.cluster || surroundings !== this.before.surroundings;
   }
 
-  /** Whether a chart of one of these machines has begun, moved or ended since the change began. */
+  /** Whether this transaction started, updated or removed an instance of any of these state machines. */
   ran(...machines: readonly string[]): boolean {
     return machines.some((machine) => this.stepped.has(machine));
   }
 
-  /** Whether only charts of these machines have, if any. */
+  /** Whether every statechart that this transaction changed is an instance of one of these machines. */
   ranOnly(...machines: readonly string[]): boolean {
     return [...this.stepped.keys()].every((machine) => machines.includes(machine));
   }
 
-  /** Ids of this machine's charts that have. */
+  /** Returns the IDs of this machine's instances that the transaction changed. */
   chartsThatRan(machine: string): Iterable<string> {
     return this.stepped.get(machine) ?? [];
   }
 
-  /** The row, or undefined. */
+  /** Returns the row, or undefined if it does not exist. */
   find<K extends EntityKind>(kind: K, id: Key<K>): Row<K> | undefined {
     return (this.world.entities[kind] as Readonly<Record<string, Row<K>>>)[id];
   }
 
-  /** The row; its absence is a defect. */
+  /** Returns the row. Throws if it does not exist. */
   get<K extends EntityKind>(kind: K, id: Key<K>): Row<K> {
     const row = this.find(kind, id);
     invariant(row !== undefined, `no ${kind} ${id}`);
@@ -135,25 +140,25 @@ export class Tx {
     this.touched = true;
   }
 
-  /** Changes fields of a row that exists. */
+  /** Updates fields in an existing row. */
   patch<K extends EntityKind>(kind: K, id: Key<K>, fields: Partial<Row<K>>): void {
     this.put(kind, id, { ...(this.get(kind, id) as object), ...fields } as Row<K>);
   }
 
-  /** Takes a row out. */
+  /** Deletes a row. */
   remove<K extends EntityKind>(kind: K, id: Key<K>): void {
     const { [id]: _gone, ...rest } = this.world.entities[kind] as Record<string, unknown>;
     this.world = { ...this.world, entities: { ...this.world.entities, [kind]: rest as Entities[K] } };
     this.touched = true;
   }
 
-  /** Changes fields of the cluster, or sets it. */
+  /** Replaces the cluster configuration. Null removes the cluster. */
   setCluster(cluster: Cluster | null): void {
     this.world = { ...this.world, cluster };
     this.touched = true;
   }
 
-  /** Replaces the load-balanced cluster; undefined takes it away. */
+  /** Replaces the NLB cluster. Undefined removes it. */
   setNlb(nlb: NlbCluster | undefined): void {
     const { nlb: _before, ...rest } = this.world;
     this.world = nlb === undefined ? rest : { ...rest, nlb };
@@ -165,31 +170,31 @@ export class Tx {
     this.world = { ...this.world, shelf };
   }
 
-  /** Replaces the licences of GOexchange that servers have. */
+  /** Replaces the list of GOexchange licenses issued to servers. */
   setIssuedLicences(issuedLicences: readonly IssuedLicence[]): void {
     this.world = { ...this.world, issuedLicences };
     this.touched = true;
   }
 
-  /** Replaces the directory of the domain. */
+  /** Replaces the Active Directory state. */
   setDirectory(directory: Directory): void {
     this.world = { ...this.world, directory };
     this.touched = true;
   }
 
-  /** Changes what the world outside does. */
+  /** Updates fields in the network environment. */
   setSurroundings(fields: Partial<Surroundings>): void {
     this.world = { ...this.world, surroundings: { ...this.world.surroundings, ...fields } };
     this.touched = true;
   }
 
-  /** Changes fields of the cluster that exists. */
+  /** Updates fields in the cluster configuration. Throws if there is no cluster. */
   patchCluster(fields: Partial<Cluster>): void {
     invariant(this.world.cluster !== null, 'there is no cluster to change');
     this.setCluster({ ...this.world.cluster, ...fields });
   }
 
-  /** Replaces the account of the run. */
+  /** Replaces the outage ledger. */
   setLedger(ledger: Ledger): void {
     this.world = { ...this.world, ledger };
   }
@@ -199,7 +204,7 @@ export class Tx {
     this.world = { ...this.world, goal };
   }
 
-  /** Replaces the state of a chart; null ends it and its timers. */
+  /** Replaces a statechart's state. Null removes the statechart and its queued events. */
   setChart(id: string, state: ChartState | null): void {
     this.touched = true;
     const machine = (state ?? this.world.charts[id])?.machine;
@@ -220,14 +225,14 @@ export class Tx {
     else known.add(chart);
   }
 
-  /** A number that nobody else has: for new ids. */
+  /** Allocates a unique sequence number for a new ID or queue item. */
   nextNumber(): number {
     const { seq } = this.world;
     this.world = { ...this.world, seq: seq + 1 };
     return seq;
   }
 
-  /** Tells that something happened. */
+  /** Appends a domain event to the event log. */
   emit<T extends DomainEventType>(
     type: T,
     subject: string,
@@ -248,27 +253,32 @@ export class Tx {
     this.world = { ...this.world, events };
   }
 
-  /** Sends an event to a chart or a handler, at this instant but after what is already under way. */
+  /**
+   * Queues an event for a statechart or handler. It is delivered at the current simulated time, after the
+   * work in progress.
+   */
   ask(to: string, event: QueuedEvent): void {
     this.push(to, event, 0, lanes.ask);
   }
 
-  /** Sends an event after a delay in ms. `timerId` lets it be cancelled. */
+  /** Queues an event after a delay. Pass a `timerId` to be able to cancel it. */
   schedule(to: string, event: QueuedEvent, delayMs: number, timerId?: string): void {
     this.push(to, event, delayMs, lanes.timer, timerId);
   }
 
-  /** Sends a planned fault: before anything else of its instant, and the beginning of a chain of its own. */
+  /**
+   * Queues a fault injection with its own root cause. It runs before other events with the same timestamp.
+   */
   scheduleInjection(to: string, event: QueuedEvent, delayMs: number, cause: Cause): void {
     this.push(to, event, delayMs, lanes.injection, undefined, cause);
   }
 
-  /** Forgets a scheduled event. */
+  /** Cancels a scheduled event. */
   cancel(to: string, timerId: string): void {
     this.world = { ...this.world, queue: cancelTimer(this.world.queue, to, timerId) };
   }
 
-  /** A whole number between the bounds from a stream of the seed. */
+  /** Returns a random integer in the range, from the named seeded stream. */
   draw(stream: string, [low, high]: readonly [number, number]): number {
     const rng = this.own.rngOf(this.world);
     const next = drawBetween(rng[stream], this.world.seed, stream, low, high);

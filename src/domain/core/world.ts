@@ -36,7 +36,7 @@ import type {
 import type { Surroundings } from './surroundings.ts';
 import type { TimingProfile } from './timing.ts';
 
-/** The tables of the world, by kind. Plain immutable data; only commands, timers and faults change them. */
+/** The world's entity tables. They are immutable plain data that only commands, timers and faults replace. */
 export interface Entities {
   readonly device: Readonly<Record<DeviceId, Device>>;
   readonly port: Readonly<Record<PortId, Port>>;
@@ -56,44 +56,50 @@ export interface Entities {
 /** The name of a table. */
 export type EntityKind = keyof Entities;
 
-/** The whole simulated world at one instant: plain JSON, so that it can be saved, hashed, compared and re-run. */
+/** The complete simulation state. It is plain JSON, so it can be saved, hashed, compared and replayed. */
 export interface World {
   readonly simVersion: number;
   readonly levelId: string;
   readonly seed: number;
   readonly now: SimTime;
-  /** Next number of the queue and of new ids. */
+  /** The next sequence number for queue items and new IDs. */
   readonly seq: number;
   readonly rng: RngState;
-  /** Instant 0, in ms since midnight of the Monday before it: gives the weekday and the time of day. */
+  /** The start time in milliseconds since 00:00 on Monday, which determines the weekday and time of day. */
   readonly startsAtMs: number;
   readonly timing: TimingProfile;
   readonly entities: Entities;
-  /** Parts that the trainee may put into the room; absent where there are none to choose. */
+  /** The parts that the trainee can install. Absent if the level offers none. */
   readonly shelf?: Shelf;
-  /** Run states: `computer:…`, `clussvc:…`, `resource:…`, `group:…`, `quorum`, `membership`, `interface:…`. */
+  /**
+   * Statechart states by ID: `computer:…`, `clussvc:…`, `resource:…`, `group:…`, `quorum`, `membership`,
+   * `interface:…`.
+   */
   readonly charts: Readonly<Record<string, ChartState>>;
   readonly queue: readonly QueueItem[];
   readonly directory: Directory;
   readonly surroundings: Surroundings;
   readonly cluster: Cluster | null;
-  /** Mail users whose mailboxes go to the first EVS that is built. */
+  /** The number of users whose mailboxes are assigned to the first EVS that is created. */
   readonly mailUsers: number;
-  /** EVSs whose mailboxes are known beforehand, by name. */
+  /** Predefined mailboxes, by EVS name. */
   readonly mailboxes: Readonly<Record<string, Mailboxes>>;
-  /** How the users get at their mail; absent where the level tells nothing of it. */
+  /** The share of users for each client type. Absent if the level does not specify it. */
   readonly clients?: ClientShares;
-  /** Computers whose Outlook Web Access people with a browser meet, behind a load-balanced cluster (B-29); absent = the EVS itself. */
+  /**
+   * The load-balanced front-end servers for Outlook Web Access (B-29). If absent, browsers connect directly
+   * to the EVS.
+   */
   readonly frontEnds?: readonly string[];
-  /** The load-balanced cluster; absent before it is made. */
+  /** The NLB cluster. Absent until it is created. */
   readonly nlb?: NlbCluster;
-  /** CDs of Windows that lie in the room; absent where there are none. */
+  /** The available Windows installation CDs, if any. */
   readonly windowsCds?: readonly WindowsEdition[];
-  /** CDs with service packs of Windows that lie in the room; absent where there are none. */
+  /** The available Windows service pack CDs, if any. */
   readonly servicePacks?: readonly ServicePack[];
-  /** Licences of GOexchange that the house has; absent = as many as it wants. */
+  /** The GOexchange licenses that the company owns. Absent means unlimited. */
   readonly boughtLicences?: BoughtLicences;
-  /** Those that servers have; absent before GOexchange is first installed. */
+  /** The licenses issued to servers. Absent until GOexchange is first installed. */
   readonly issuedLicences?: readonly IssuedLicence[];
   readonly goal: Goal;
   readonly ledger: Ledger;

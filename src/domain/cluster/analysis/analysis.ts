@@ -18,7 +18,10 @@ export {
   analysisCodes,
 } from './task.ts';
 
-/** The Analyzing Configuration page of the New Server Cluster and Add Nodes wizards, against the machines as they stand now (U-21, U-22). Computers that do not answer are not looked into further. */
+/**
+ * Runs the checks on the Analyzing Configuration page of the New Server Cluster and Add Nodes wizards (U-21,
+ * U-22). Computers that are not running get only the membership and connection checks.
+ */
 export function analyseConfiguration(world: World, request: AnalysisRequest): readonly AnalysisTask[] {
   const tasks = [existingClusterTask(world, request), establishTask(world, request)];
   const answering = request.nodes
@@ -37,7 +40,7 @@ export function analyseConfiguration(world: World, request: AnalysisRequest): re
   return withPaths(tasks);
 }
 
-/** Whether the wizard's Next stays grey: some check ended in an error. */
+/** Whether any check reported an error, which disables the wizard's Next button. */
 export function analysisBlocks(tasks: readonly AnalysisTask[]): boolean {
   return tasks.some((task) => task.status === 'error');
 }

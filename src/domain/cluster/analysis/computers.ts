@@ -12,12 +12,12 @@ import { type AnalysisRequest, type AnalysisTask, finding, heading } from './tas
 /** L-3, L-4. */
 const maxNodes = 8;
 
-/** Nodes of the cluster whose service runs, other than the ones to be added. */
+/** Returns the nodes whose Cluster service is running and that can therefore sponsor a joining node. */
 export function sponsors(world: World): readonly ComputerNode[] {
   return members(world).filter((node) => isActive(world, node.id));
 }
 
-/** Whether the two computers hear each other on any network. */
+/** Whether the two computers can communicate over any network. */
 function hear(world: World, a: ComputerNode, b: ComputerNode): boolean {
   return nicsOf(world, a).some((one) =>
     nicsOf(world, b).some((other) => nicsReachEachOther(world, one, other)),
@@ -49,7 +49,7 @@ function membershipTask(world: World, name: string): AnalysisTask {
   return finding('membership.already', 'error', { node: name, cluster: world.cluster?.name ?? '' });
 }
 
-/** Checks for a cluster that is in the way, or for the one that shall grow. */
+/** Checks that a new cluster's name is available, or that the existing cluster can accept the nodes. */
 export function existingClusterTask(world: World, request: AnalysisRequest): AnalysisTask {
   const children = [
     clusterNameTask(world, request),
@@ -84,7 +84,7 @@ function connectionTasks(world: World, request: AnalysisRequest, name: string): 
   return [reached, directoryTask(world, node)];
 }
 
-/** Checks that each computer can be found and talked to. */
+/** Checks that each computer exists and is reachable. */
 export function establishTask(world: World, request: AnalysisRequest): AnalysisTask {
   const children = request.nodes.map((name) =>
     heading('node', { node: name }, connectionTasks(world, request, name)),
@@ -99,7 +99,7 @@ function editionTask(world: World, node: ComputerNode): AnalysisTask {
   return differs ? finding('edition.differs', 'error', params) : finding('edition.fits', 'ok', params);
 }
 
-/** F-30: all nodes are to have the same level; it is asked as soon as one has a service pack. */
+/** All nodes should have the same service pack (F-30). The check is skipped if none has one. */
 function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const own = node.servicePack ?? 0;
   const others = members(world).filter((other) => other.id !== node.id);
@@ -129,7 +129,7 @@ function domainTask(node: ComputerNode, domain: string, netbiosName: string): An
   return fits ? finding('domain.same', 'ok', params) : finding('domain.differs', 'error', params);
 }
 
-/** Checks of each computer that can be made once it answers: edition and domain. */
+/** Checks the edition, service pack and domain of each running computer. */
 export function feasibilityTask(
   world: World,
   request: AnalysisRequest,

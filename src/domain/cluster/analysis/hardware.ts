@@ -8,7 +8,7 @@ import { type AnalysisRequest, type AnalysisTask, finding, heading } from './tas
 
 const deviceOf = (world: World, node: ComputerNode): Device | undefined => world.entities.device[node.device];
 
-/** The arrays whose disks the computer reaches. */
+/** Returns the storage arrays to which the computer has a path. */
 function arraysOf(world: World, node: ComputerNode): readonly Device[] {
   const reached = rows(world, 'disk').filter((disk) => storagePathCount(world, node.id, disk.id) > 0);
   return [...new Set(reached.map(({ array }) => array))].flatMap((id) => world.entities.device[id] ?? []);
@@ -20,12 +20,12 @@ function listingTask(node: string, { name: device, listing }: Device): readonly 
   return [finding(code, 'warning', { node, device })];
 }
 
-/** What identical nodes have in common: the model, and a card of the same kind in each slot. */
+/** Returns a string that is equal for devices with the same model and the same card type in each slot. */
 function outfit({ model, cards = [] }: Device): string {
   return [model, ...cards.map(({ slot, card }) => `${slot} ${card}`)].join(', ');
 }
 
-/** L-53: the first other node that is built differently. */
+/** Warns about the first node in `others` whose hardware differs from this node's (L-53). */
 function twinTasks(
   world: World,
   node: ComputerNode,
@@ -41,7 +41,7 @@ function twinTasks(
     : [finding('hardware.differs', 'warning', { node: node.name, other: odd.name })];
 }
 
-/** What can be said against the hardware (L-49, L-53); null when there is nothing. */
+/** Returns the hardware compatibility warnings (L-49, L-53), or null if there are none. */
 export function hardwareTask(
   world: World,
   request: AnalysisRequest,

@@ -16,7 +16,10 @@ import type { ClusterNetwork } from '../world.ts';
 import { sponsors } from './computers.ts';
 import { type AnalysisTask, finding, heading } from './task.ts';
 
-/** A network as the wizards propose it: named after the first connection to it, for all communications (W-3). */
+/**
+ * A network that the wizards propose. It is named after its first connection and enabled for all
+ * communications (W-3).
+ */
 export interface DetectedNetwork {
   readonly name: string;
   readonly subnet: string;
@@ -34,12 +37,15 @@ function isOn(nic: Nic, network: { readonly subnet: string; readonly mask: strin
   );
 }
 
-/** Whether it is the connection towards users and directory: in the controller's subnet. */
+/** Whether the connection is public, that is, in the domain controller's subnet. */
 function isPublic(world: World, nic: Nic): boolean {
   return isStatic(nic) && sameSubnet(nic.address, world.directory.controllerAddress, nic.mask);
 }
 
-/** The subnets of the computers' static addresses, each once (W-44). A dark link counts: the address stays while the partner is off. */
+/**
+ * Returns the distinct subnets of the computers' static addresses (W-44). Disconnected adapters count,
+ * because an adapter keeps its address while its link partner is off.
+ */
 export function detectedNetworks(world: World, nodeNames: readonly string[]): readonly DetectedNetwork[] {
   const found: DetectedNetwork[] = [];
   const nics = nodeNames.flatMap((name) => {
@@ -92,7 +98,10 @@ function connectionTask(world: World, node: ComputerNode, nic: Nic): AnalysisTas
   return heading('connection', params, found);
 }
 
-/** W-37: private connections belong behind the public one. Connections without a static address are neither. */
+/**
+ * Warns if a private connection precedes the public one in the binding order (W-37). Connections without a
+ * static address are ignored.
+ */
 function bindingTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const [first, ...others] = nicsInBindingOrder(world, node).filter(isStatic);
   const open = others.find((nic) => isPublic(world, nic));
@@ -101,7 +110,7 @@ function bindingTasks(world: World, node: ComputerNode): readonly AnalysisTask[]
   return [finding('adapters.bindingOrder', 'warning', params)];
 }
 
-/** L-51, W-44 and W-37 on one computer, then each connection. */
+/** Checks a computer's connections, adapter count (L-51), subnets (W-44) and binding order (W-37). */
 function adapterTask(world: World, node: ComputerNode): AnalysisTask {
   const nics = nicsOf(world, node);
   const children: AnalysisTask[] = nics.map((nic) => connectionTask(world, node, nic));
@@ -115,7 +124,10 @@ function adapterTask(world: World, node: ComputerNode): AnalysisTask {
   return heading('node', { node: node.name }, children);
 }
 
-/** How many networks one computer has connections to. Whether others are on them too is asked when they join (W-40). */
+/**
+ * Checks how many networks a computer is connected to (W-40). Connectivity between nodes is checked when a
+ * node joins.
+ */
 function countTask(world: World, { name: node }: ComputerNode): AnalysisTask {
   const networks = detectedNetworks(world, [node]);
   if (networks.length === 0) return finding('networks.none', 'error', { node });
@@ -124,7 +136,7 @@ function countTask(world: World, { name: node }: ComputerNode): AnalysisTask {
   return finding('networks.enough', 'ok', { node, count: networks.length });
 }
 
-/** W-42: connections of one computer that belong to different networks and hang on the same wire. */
+/** Warns about connections that belong to different networks but share a physical segment (W-42). */
 function independenceTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const linked = nicsOf(world, node).filter((nic) => isStatic(nic) && nicLinked(world, nic));
   const found: AnalysisTask[] = [];
@@ -145,7 +157,7 @@ function independenceTasks(world: World, node: ComputerNode): readonly AnalysisT
   return found;
 }
 
-/** Whether a computer that joins would hear the nodes on one network of the cluster. */
+/** Checks whether a joining computer can reach the existing nodes over a cluster network. */
 function joinTask(world: World, node: ComputerNode, network: ClusterNetwork): AnalysisTask {
   const params = { node: node.name, network: network.name };
   const own = nicsOf(world, node).filter((nic) => isOn(nic, network));
@@ -155,7 +167,7 @@ function joinTask(world: World, node: ComputerNode, network: ClusterNetwork): An
   return heard ? finding('network.heard', 'ok', params) : finding('network.notHeard', 'warning', params);
 }
 
-/** Checks of adapters and networks (L-51, W-28 to W-44). */
+/** Checks the adapters and networks (L-51, W-28 to W-44). */
 export function networksTask(
   world: World,
   kind: 'create' | 'add',

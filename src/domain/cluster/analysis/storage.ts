@@ -12,7 +12,10 @@ import { type AnalysisRequest, type AnalysisTask, finding, heading } from './tas
 /** Q-7. */
 const minimumQuorumMb = 50;
 
-/** Disks that could be the quorum: seen by every one of the computers, basic (L-31), with an MBR (L-33), NTFS, 50 MB or more (Q-7). By number. */
+/**
+ * Returns the possible quorum disks, ordered by number. Each is a basic (L-31) MBR (L-33) disk of at least 50
+ * MB (Q-7) that uses NTFS and is visible to all the computers.
+ */
 export function suitableQuorumDisks(world: World, nodeNames: readonly string[]): readonly Disk[] {
   const nodes = nodeNames.map((name) => nodeNamed(world, name));
   const [first] = nodes;
@@ -28,7 +31,7 @@ export function suitableQuorumDisks(world: World, nodeNames: readonly string[]):
   );
 }
 
-/** The disk that the wizard takes when nobody chooses: the smallest NTFS disk larger than 50 MB (Q-7). */
+/** Returns the wizard's default: the smallest NTFS disk that is larger than 50 MB (Q-7). */
 export function defaultQuorumDisk(world: World, nodeNames: readonly string[]): Disk | null {
   const large = suitableQuorumDisks(world, nodeNames).filter(
     ({ sizeMb, volume }) => sizeMb > minimumQuorumMb && volume?.letter !== '',
@@ -36,7 +39,10 @@ export function defaultQuorumDisk(world: World, nodeNames: readonly string[]): D
   return large.toSorted((a, b) => a.sizeMb - b.sizeMb || a.number - b.number)[0] ?? null;
 }
 
-/** What becomes the quorum: the choice; without one the disk that the wizard takes (Q-7), or a local quorum where there is none or none was looked for (Q-1). */
+/**
+ * Returns the user's quorum choice, or else the default disk's drive letter (Q-7). Falls back to a local
+ * quorum if no disk is suitable or storage analysis is skipped (Q-1).
+ */
 export function proposedQuorum(
   world: World,
   { nodes, quorumDisk, minimum }: Pick<AnalysisRequest, 'nodes' | 'quorumDisk' | 'minimum'>,
@@ -64,7 +70,10 @@ function diskTask(world: World, node: ComputerNode, disk: Disk): AnalysisTask {
     : finding('disk.fits', 'ok', { ...params, volume });
 }
 
-/** Why the computer does not see what it is wired to (T-15, T-17, T-18), each array once. */
+/**
+ * Explains why the computer cannot see disks that it is cabled to (T-15, T-17, T-18). Duplicate findings are
+ * merged.
+ */
 function blindTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const found = new Map<string, AnalysisTask>();
   for (const { id, number, array } of rows(world, 'disk')) {
@@ -83,10 +92,10 @@ function blindTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
   return [...found.values()];
 }
 
-/** T-16: two servers on a loop is what was supported. */
+/** A Fibre Channel loop supports at most two servers (T-16). */
 const mostOnLoop = 2;
 
-/** Arrays that have more servers on a loop with them than it may have, none of them through a switch (T-16). */
+/** Warns about arrays that have too many servers attached in a loop, without a switch (T-16). */
 function loopTasks(world: World, nodes: readonly ComputerNode[]): readonly AnalysisTask[] {
   const arrays = rows(world, 'device').filter(({ deviceKind }) => deviceKind === 'storageArray');
   return arrays.flatMap(({ id, name }) => {
@@ -122,7 +131,7 @@ function chosenQuorum(world: World, request: AnalysisRequest): AnalysisTask {
     : finding('quorum.found', 'ok', { letter: disk.volume?.letter ?? '' });
 }
 
-/** Whether a computer that joins sees the quorum disk (Q-2) and the other disks of the cluster (L-55). */
+/** Checks that a joining computer can see the quorum disk (Q-2) and the other cluster disks (L-55). */
 function clusterDiskTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const found: AnalysisTask[] = [];
   for (const disk of rows(world, 'disk')) {
@@ -140,7 +149,7 @@ function clusterDiskTasks(world: World, node: ComputerNode): readonly AnalysisTa
   return found;
 }
 
-/** Checks of the shared disks (L-31, L-32, L-41, L-55, Q-7). */
+/** Checks the shared disks (L-31, L-32, L-41, L-55, Q-7). */
 export function storageTask(
   world: World,
   request: AnalysisRequest,

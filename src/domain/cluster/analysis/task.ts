@@ -1,88 +1,91 @@
-/** What one check of the wizards' Analyzing Configuration page found. A code tells the whole finding; the status only ranks it. */
+/**
+ * Result codes for the wizards' Analyzing Configuration page. The code fully identifies a finding, and the
+ * status gives its severity.
+ */
 export const analysisCodes = [
-  /** Heading: existing cluster of that name and the computers' membership. */
+  /** Heading for the cluster name and membership checks. */
   'existingCluster',
-  /** No cluster answers to the name, as it should be before creating one (L-54). */
+  /** The name is available for a new cluster (L-54). */
   'cluster.nameFree',
-  /** L-54: another cluster bears the name. */
+  /** Another cluster has the name (L-54). */
   'cluster.nameInUse',
-  /** L-54: a computer bears the name that the cluster shall have. */
+  /** A computer has the requested cluster name (L-54). */
   'cluster.nameIsComputer',
-  /** The cluster that nodes shall be added to answers. */
+  /** The cluster to which nodes are being added responds. */
   'cluster.answers',
-  /** No cluster of that name (U-22). */
+  /** No cluster has this name (U-22). */
   'cluster.notFound',
   /** The cluster exists, but none of its nodes is up (N-14). */
   'cluster.notRunning',
-  /** The computer belongs to no cluster. */
+  /** The computer does not belong to a cluster. */
   'membership.none',
-  /** The computer already is a node (N-31). */
+  /** The computer is already a node (N-31). */
   'membership.already',
-  /** The cluster has the 8 nodes that the edition allows (L-3, L-4). */
+  /** The cluster would exceed the limit of eight nodes (L-3, L-4). */
   'membership.full',
 
-  /** Heading: connections to the computers. */
+  /** Heading for the connectivity checks. */
   'establish',
   /** Heading for one computer; params: node. */
   'node',
-  /** The computer answers. */
+  /** The computer responds. */
   'computer.answers',
-  /** No computer of that name in the directory (L-46). */
+  /** Active Directory has no computer with this name (L-46). */
   'computer.notFound',
-  /** Off, still starting, or hung. */
+  /** The computer is off, still starting or hung. */
   'computer.notRunning',
-  /** No network path between a node of the cluster and the computer (W-1, W-3, V-29). */
+  /** The computer has no network path to any cluster node (W-1, W-3, V-29). */
   'computer.unreachable',
-  /** The domain controller was found by name and answers (L-46). */
+  /** The domain controller's name resolves, and the controller responds (L-46). */
   'directory.answers',
-  /** No connection names the controller as its DNS server, so that names cannot be resolved (L-46, W-31). */
+  /** Name resolution fails because no connection uses the domain controller for DNS (L-46, W-31). */
   'directory.noDns',
-  /** F-31: its clock is more than five minutes wrong; params: node, minutes. */
+  /** The computer's clock is off by more than five minutes (F-31); params: node, minutes. */
   'directory.clockSkewed',
-  /** The controller is off or no connection leads to it (L-46). */
+  /** The domain controller is off or unreachable (L-46). */
   'directory.unreachable',
 
-  /** Heading: whether each computer can be a node. */
+  /** Heading for the node eligibility checks. */
   'feasibility',
   /** L-3, L-4: Enterprise or Datacenter. */
   'edition.fits',
   /** L-1, L-2: this edition has no Cluster service. */
   'edition.cannotCluster',
-  /** L-45: the other nodes run another edition. */
+  /** The other nodes run a different edition (L-45). */
   'edition.differs',
-  /** F-30; params: node, pack. */
+  /** The service packs match (F-30); params: node, pack. */
   'servicePack.same',
-  /** F-30: another node has another service pack, or none; params: node, pack, other, otherPack. */
+  /** Another node has a different service pack, or none (F-30); params: node, pack, other, otherPack. */
   'servicePack.differs',
-  /** L-46. */
+  /** The computer is in the cluster's domain (L-46). */
   'domain.same',
-  /** L-46: member of another domain, or of none. */
+  /** The computer is in a different domain or in a workgroup (L-46). */
   'domain.differs',
-  /** L-46: it has joined the domain and was not restarted since; params: node, domain. */
+  /** The computer has not been restarted since it joined the domain (L-46); params: node, domain. */
   'domain.afterRestart',
 
-  /** Heading: hardware that is not what the list of cluster hardware wants; only where there is some (L-49, L-53). */
+  /** Heading for hardware compatibility warnings, omitted if there are none (L-49, L-53). */
   'hardware',
-  /** L-49: not on the list of cluster hardware; params: node, device. */
+  /** The device is not on the cluster hardware compatibility list (L-49); params: node, device. */
   'hardware.notListed',
-  /** L-49: on the list by itself, but in no cluster solution; params: node, device. */
+  /** The device is listed, but not as part of a cluster solution (L-49); params: node, device. */
   'hardware.listedAlone',
-  /** L-49: the same of a card; params: node, slot. */
+  /** A card is not listed as part of a cluster solution (L-49); params: node, slot. */
   'hardware.cardNotListed',
-  /** L-53: another model or other cards, slot for slot, than another node has; params: node, other. */
+  /** The server model or card layout differs from another node's (L-53); params: node, other. */
   'hardware.differs',
 
-  /** Heading: networks that the nodes share. */
+  /** Heading for the network checks. */
   'networks',
   /** Heading for one connection; params: node, connection. */
   'connection',
-  /** Nothing to complain about on this connection. */
+  /** The connection passed all checks. */
   'connection.fits',
   /** W-29: no static address. */
   'address.notStatic',
   /** V-54: another computer has the address. */
   'address.conflict',
-  /** W-20: no link, cable or partner missing. */
+  /** There is no link, because the cable or the link partner is missing (W-20). */
   'connection.noLink',
   /** W-30: a gateway on the private connection. */
   'private.gateway',
@@ -100,7 +103,7 @@ export const analysisCodes = [
   'public.noDns',
   /** L-51: fewer than two network adapters. */
   'adapters.single',
-  /** W-44: two adapters of a node in one subnet, of which the cluster uses one. */
+  /** Two adapters in a node share a subnet, and the cluster uses only one of them (W-44). */
   'adapters.sameSubnet',
   /** W-37: a private connection is bound before the public one; params: node, connection, public. */
   'adapters.bindingOrder',
@@ -110,70 +113,74 @@ export const analysisCodes = [
   'networks.single',
   /** W-40: no network at all; params: node. */
   'networks.none',
-  /** W-42: two networks run over the same wire and fail together; params: first, second. */
+  /** Two networks share a physical segment and would fail together (W-42); params: first, second. */
   'networks.notIndependent',
   /** The computer has no connection in the subnet of a cluster network; params: node, network. */
   'network.noConnection',
-  /** The computer has a connection to the network, but does not hear the other nodes on it; params: node, network. */
+  /** The computer is on the network but cannot reach the other nodes over it; params: node, network. */
   'network.notHeard',
-  /** The other nodes are heard on this network. */
+  /** The other nodes are reachable over this network. */
   'network.heard',
 
-  /** Heading: disks on the shared bus. */
+  /** Heading for the shared disk checks. */
   'storage',
-  /** No shared disk in sight: no controller, no cable, array off (L-50, L-52, L-61). */
+  /** No shared disk is visible: a controller or cable is missing, or the array is off (L-50, L-52, L-61). */
   'storage.noneFound',
-  /** T-15: two on the SCSI bus answer to one id; params: node. */
+  /** Two devices on the SCSI bus have the same ID (T-15); params: node. */
   'scsi.idConflict',
-  /** T-15: the SCSI bus is not terminated at its two ends and nowhere else; params: node. */
+  /** The SCSI bus is terminated incorrectly. Exactly its two ends need terminators (T-15); params: node. */
   'scsi.termination',
-  /** T-17: no zone holds both the computer and the array; params: node, device. */
+  /** No zone contains both the computer and the array (T-17); params: node, device. */
   'array.zonedOff',
-  /** T-18: the array answers, and the computer's iSCSI initiator is not logged on to it; params: node, device. */
+  /** The array is reachable, but the iSCSI initiator is not logged on to it (T-18); params: node, device. */
   'iscsi.notLoggedOn',
-  /** T-17: the array does not show the disk to the computer; params: node, disk. */
+  /** LUN masking hides the disk from the computer (T-17); params: node, disk. */
   'disk.masked',
-  /** T-16: more than two servers plugged straight into an array; params: device, count. */
+  /** More than two servers are attached directly to an array (T-16); params: device, count. */
   'loop.tooManyNodes',
-  /** C-1: a minimum configuration leaves the storage to later. */
+  /** A minimum configuration skips the storage checks (C-1). */
   'storage.notChecked',
-  /** L-31, L-32, L-55: basic, NTFS, with a letter; params: disk, letter. */
+  /** The disk is a basic NTFS disk (L-31, L-32, L-55); params: node, disk, volume. */
   'disk.fits',
-  /** L-31: not initialised, so neither basic nor anything else; params: disk. */
+  /** The disk is not initialized (L-31); params: disk. */
   'disk.notInitialised',
   /** L-31: a dynamic disk, which cannot be a cluster disk; params: disk. */
   'disk.dynamic',
-  /** L-33. */
+  /** A GPT disk cannot be a cluster disk (L-33). */
   'disk.gpt',
   /** L-32: no volume yet; params: disk. */
   'disk.notFormatted',
-  /** L-32: formatted with something else than NTFS; params: disk, letter. */
+  /** The volume does not use NTFS (L-32); params: node, disk, volume, fileSystem. */
   'disk.notNtfs',
-  /** L-55: the computer does not see a disk of the cluster; params: disk, node. */
+  /** A cluster disk is not visible to the computer (L-55); params: disk, node. */
   'disk.notVisible',
-  /** L-41, L-56: another computer that runs sees the disk and does not know of the cluster; params: disk, other. */
+  /**
+   * Another running computer can access a disk that the cluster does not protect (L-41, L-56); params: disk,
+   * other.
+   */
   'disk.exposed',
-  /** Q-7: a disk can be the quorum; params: letter. */
+  /** A suitable quorum disk was found (Q-7); params: letter. */
   'quorum.found',
   /** Q-7: no NTFS disk of 50 MB or more; a local quorum would allow one node only. */
   'quorum.noSharedDisk',
   'quorum.withoutDisk',
-  /** Q-7: the disk chosen cannot be the quorum; params: letter. */
+  /** The selected disk cannot be the quorum disk (Q-7); params: letter. */
   'quorum.unsuitable',
   /** Q-2: the node would not see the quorum disk; params: letter, node. */
   'quorum.notVisible',
 ] as const;
 
-/** A finding's code. */
 export type AnalysisCode = (typeof analysisCodes)[number];
 
 /** ✓, ! or ✗. Errors stop the wizard, warnings do not. */
 export type AnalysisStatus = 'ok' | 'warning' | 'error';
 
-/** Values that a finding's text shows. */
+/** Values for the placeholders in a finding's message. */
 export type AnalysisParams = Readonly<Record<string, string | number>>;
 
-/** A task of the Analyzing Configuration page with what it found. A heading's status is the worst below it. */
+/**
+ * A check on the Analyzing Configuration page and its result. A heading has the worst status of its children.
+ */
 export interface AnalysisTask {
   /** Path of the task in the tree, stable from one analysis to the next. */
   readonly id: string;
@@ -183,19 +190,19 @@ export interface AnalysisTask {
   readonly children: readonly AnalysisTask[];
 }
 
-/** What a wizard is about to do. */
+/** The proposed configuration that a wizard submits for analysis. */
 export interface AnalysisRequest {
   readonly kind: 'create' | 'add';
   readonly nodes: readonly string[];
   readonly cluster: string;
   readonly domain: string;
-  /** Drive letter; empty = the smallest suitable disk (Q-7). */
+  /** A drive letter. If empty, the smallest suitable disk is used (Q-7). */
   readonly quorumDisk: string;
-  /** Leave the storage alone (C-1). */
+  /** Skips the storage checks (C-1). */
   readonly minimum?: boolean | undefined;
 }
 
-/** A single finding. */
+/** Creates a task that has no children. */
 export function finding(
   code: AnalysisCode,
   status: AnalysisStatus,
@@ -204,7 +211,7 @@ export function finding(
   return { id: code, code, status, params, children: [] };
 }
 
-/** A heading over findings: the worst of them is its status. */
+/** Creates a task that groups `children` and takes their worst status. */
 export function heading(
   code: AnalysisCode,
   params: AnalysisParams,
@@ -215,7 +222,7 @@ export function heading(
   return { id: [code, ...Object.values(params)].join(' '), code, status, params, children };
 }
 
-/** Gives each task the path that leads to it, with a number where two siblings would be alike. */
+/** Sets each task's ID to its path in the tree, and numbers siblings that would have the same ID. */
 export function withPaths(tasks: readonly AnalysisTask[], above = ''): readonly AnalysisTask[] {
   const seen = new Map<string, number>();
   return tasks.map((task) => {

@@ -60,7 +60,10 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** The wizard's work is done: the node is configured and its Cluster service joins (N-26). Null, or why it could not be. */
+/**
+ * Completes the job by configuring the node and starting its Cluster service (N-26). Returns the failure
+ * reason, or null on success.
+ */
 export function finishAddNode(tx: Tx, job: JobOf<'addNode'>): string | null {
   const command = job.payload;
   const verdict = judgeAdd(tx.world, command);
@@ -73,7 +76,7 @@ export function finishAddNode(tx: Tx, job: JobOf<'addNode'>): string | null {
   adoptNetworks(tx, [name]);
   watchInterfaces(tx);
   for (const resource of rows(tx.world, 'resource')) {
-    // a resource that every node may own may be owned by the new one too.
+    // If every existing node is a possible owner, the new node becomes one too.
     if (before.every((node) => resource.possibleOwners.includes(node))) {
       tx.patch('resource', resource.id, { possibleOwners: [...resource.possibleOwners, id] });
     }

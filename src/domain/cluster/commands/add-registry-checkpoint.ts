@@ -4,14 +4,17 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { addCheckpoint, checkpointRefusal } from '../resources/registry-checkpoints.ts';
 import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
 
-/** `key` below HKEY_LOCAL_MACHINE, for example `Software\\Vendor\\App` (R-59). */
+/** `key` is relative to HKEY_LOCAL_MACHINE, for example `Software\Vendor\App` (R-59). */
 export interface AddRegistryCheckpoint {
   readonly type: 'addRegistryCheckpoint';
   readonly resource: string;
   readonly key: string;
 }
 
-/** Has the cluster keep a key of the registry with a resource: it is saved at once and goes along to every owner (R-59). */
+/**
+ * Adds a registry checkpoint to a resource. The key is saved immediately and replicated to each new owner
+ * (R-59).
+ */
 export const addRegistryCheckpoint: CommandSpec<AddRegistryCheckpoint> = {
   type: 'addRegistryCheckpoint',
   writesDatabase: true,

@@ -11,7 +11,7 @@ import type { BackupKind, JobOf } from '../../windows/world.ts';
 import { savedComputer, setContents } from '../saved-computer.ts';
 import { isActive } from '../states.ts';
 
-/** `media`: `Tape`, or the path of a file such as `C:\\Backup.bkf` (A-1, A-10). */
+/** `media` is `Tape` or a file path such as `C:\Backup.bkf` (A-1, A-10). */
 export interface BackUpNode {
   readonly type: 'backUpNode';
   readonly node: string;
@@ -19,7 +19,10 @@ export interface BackUpNode {
   readonly media: string;
 }
 
-/** What the trainee should know: a file on the system disk dies with it, and a stopped service leaves the cluster out (A-10). */
+/**
+ * Warns if the backup would be lost with the system disk, or would omit the cluster configuration because the
+ * Cluster service is stopped (A-10).
+ */
 function warningsOf(world: World, { node, kind, media }: BackUpNode): readonly Reason[] {
   const { id, clusterMember } = theNode(world, node);
   const onSystemDisk = driveOfMedia(media) === 'C' && kind === 'asr';
@@ -36,7 +39,7 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** The medium is written. A file of the same name is replaced; every tape is a new one. */
+/** Records the finished backup. It overwrites a file with the same name, but never a tape. */
 export function finishBackUpNode(tx: Tx, job: JobOf<'backUpNode'>): string | null {
   const { node: name, kind, media } = job.payload;
   const node = theNode(tx.world, name);
@@ -57,7 +60,10 @@ export function finishBackUpNode(tx: Tx, job: JobOf<'backUpNode'>): string | nul
   return null;
 }
 
-/** Backup: the first half of a set for Automated System Recovery (A-1, A-3), or the System State (A-10). */
+/**
+ * Creates an Automated System Recovery backup, without its floppy disk (A-1, A-3), or a System State backup
+ * (A-10).
+ */
 export const backUpNode: CommandSpec<BackUpNode> = {
   type: 'backUpNode',
   schema: () =>

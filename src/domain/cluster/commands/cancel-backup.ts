@@ -18,7 +18,7 @@ function runningBackup(world: World, name: string): Job | undefined {
   return runningJobs(world, node).find(({ jobKind }) => jobKind === 'backUpNode');
 }
 
-/** Ends a backup before its time: what was written so far is worth nothing. */
+/** Cancels a running backup and discards the data written so far. */
 export const cancelBackup: CommandSpec<CancelBackup> = {
   type: 'cancelBackup',
   schema: () => nameOnly('node'),

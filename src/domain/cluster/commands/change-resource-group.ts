@@ -13,7 +13,10 @@ export interface ChangeResourceGroup {
   readonly group: string;
 }
 
-/** The resource with all that it depends on or that depends on it: they share a group, so they move together. */
+/**
+ * Returns the resource and all resources linked to it by dependencies in either direction. They must share a
+ * group, so they move together (R-21).
+ */
 export function tiedResources(world: World, id: ResourceId): readonly ResourceId[] {
   const tied: ResourceId[] = [id];
   for (const next of tied) {
@@ -26,7 +29,7 @@ export function tiedResources(world: World, id: ResourceId): readonly ResourceId
   return tied;
 }
 
-/** Change Group: puts a resource and those it is tied to into another group (U-11, E-28). */
+/** Moves a resource and its dependency tree to another group (U-11, E-28). */
 export const changeResourceGroup: CommandSpec<ChangeResourceGroup> = {
   type: 'changeResourceGroup',
   writesDatabase: true,
@@ -58,7 +61,7 @@ export const changeResourceGroup: CommandSpec<ChangeResourceGroup> = {
           { group },
         ),
       () => {
-        // What runs here cannot jump to a group that runs elsewhere.
+        // A running resource cannot move to a group that a different node owns.
         const from = world.entities.group[theResource(world, resource).group];
         const running = tiedResources(world, theResource(world, resource).id).find(
           (id) => resourceState(world, id) !== 'Offline',
@@ -74,7 +77,7 @@ export const changeResourceGroup: CommandSpec<ChangeResourceGroup> = {
     const { id: target, keptOffline } = theGroup(tx.world, group);
     const tied = tiedResources(tx.world, theResource(tx.world, resource).id);
     for (const id of tied) tx.patch('resource', id, { group: target });
-    // What runs goes on running, so that the group is no longer one that was left down (G-11).
+    // The moved resources keep running, so the target group is no longer kept offline (G-11).
     if (keptOffline === true && tied.some((id) => resourceState(tx.world, id) !== 'Offline'))
       tx.patch('group', target, { keptOffline: false });
   },

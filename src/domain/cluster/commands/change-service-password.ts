@@ -6,14 +6,14 @@ import { changeAccount } from '../../windows/commands/directory-support.ts';
 import { serviceAccount } from '../members.ts';
 import { clusterAnswers } from './cluster-checks.ts';
 
-/** `cluster /changepassword`: in the directory and on every node (F-25). */
+/** Changes the Cluster service account password (F-25). */
 export interface ChangeServicePassword {
   readonly type: 'changeServicePassword';
   readonly password: string;
   readonly oldPassword: string;
 }
 
-/** `cluster /changepassword`: sets the service account's password in the directory and on all nodes (F-25). */
+/** Sets the Cluster service account password in Active Directory and on all nodes (F-25). */
 export const changeServicePassword: CommandSpec<ChangeServicePassword> = {
   type: 'changeServicePassword',
   schema: () => z.strictObject({ password: z.string(), oldPassword: z.string() }),

@@ -5,13 +5,16 @@ import { runningNode, theNode } from '../../windows/commands/computer-checks.ts'
 import { nodeState } from '../states.ts';
 import { isLastMember, removalWarnings, removeWithCluster } from './node-removal.ts';
 
-/** Clears what an evicted node still believes of its cluster (N-28). */
+/** Clears an evicted node's leftover cluster configuration (N-28). */
 export interface CleanUpNode {
   readonly type: 'cleanUpNode';
   readonly node: string;
 }
 
-/** Of a cluster that can no longer be formed and so cannot be told to evict: its last node, while the service is stopped. */
+/**
+ * A member can be cleaned up only if it is the last node and is down. This is the way to remove a cluster
+ * that can no longer form and therefore cannot evict the node.
+ */
 function memberRefusal(world: World, name: string): Refusal {
   const { id } = theNode(world, name);
   return (
@@ -20,7 +23,10 @@ function memberRefusal(world: World, name: string): Refusal {
   );
 }
 
-/** Clears the cluster configuration that an evicted node still has, or the last node of a cluster that is dead (N-28, N-32). */
+/**
+ * Clears the cluster configuration from an evicted node, or from the last node of a stopped cluster (N-28,
+ * N-32).
+ */
 export const cleanUpNode: CommandSpec<CleanUpNode> = {
   type: 'cleanUpNode',
   schema: () => nameOnly('node'),

@@ -8,7 +8,7 @@ import { resourceTypeNamed } from '../resources/resource-types.ts';
 import { nodeState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
 
-/** Administration needs a cluster and a member that answers. */
+/** Rejects the command unless a cluster exists and at least one member responds. */
 export function clusterAnswers(world: World): Refusal {
   return (
     refuseIf(world.cluster === null, 'cluster.none') ??
@@ -16,7 +16,6 @@ export function clusterAnswers(world: World): Refusal {
   );
 }
 
-/** The computer is a node of the cluster. */
 export function memberNode(world: World, name: string): Refusal {
   return (
     knownNode(world, name) ??
@@ -24,37 +23,34 @@ export function memberNode(world: World, name: string): Refusal {
   );
 }
 
-/** The node is in this state. */
+/** Rejects the command with `reason` unless the node is in one of `states`. */
 export function nodeIn(world: World, name: string, states: readonly string[], reason: ReasonCode): Refusal {
   const node = nodeNamed(world, name);
   return refuseIf(node === undefined || !states.includes(nodeState(world, node.id)), reason, { node: name });
 }
 
-/** The owner of a group can bring something online: it is up, not paused (N-8). */
+/** Requires the group's owner to be up. A paused node cannot bring resources online (N-8). */
 export function ownerIsUp(world: World, group: Group): Refusal {
   const { name, id } = must(world.entities.node[group.owner]);
   const isPaused = nodeState(world, id) === 'Paused';
   return nodeIn(world, name, ['Up'], isPaused ? 'node.pausedCannotOnline' : 'node.notUp');
 }
 
-/** The group exists. */
 export function knownGroup(world: World, name: string): Refusal {
   return refuseIf(groupNamed(world, name) === undefined, 'group.unknown', { group: name });
 }
 
-/** The resource exists. */
 export function knownResource(world: World, name: string): Refusal {
   return refuseIf(resourceNamed(world, name) === undefined, 'resource.unknown', { resource: name });
 }
 
-/** A resource type that the cluster knows. */
 export function knownResourceType(world: World, resourceType: string): Refusal {
   const known = resourceTypeNamed(world, resourceType) !== undefined;
   return refuseIf(!known, 'resource.typeUnknown', { resourceType });
 }
 
-/** The group of a command that was allowed. */
+/** Returns the group that a validated command names. Throws if it does not exist. */
 export const theGroup = (world: World, name: string): Group => must(groupNamed(world, name));
 
-/** The resource of a command that was allowed. */
+/** Returns the resource that a validated command names. Throws if it does not exist. */
 export const theResource = (world: World, name: string): Resource => must(resourceNamed(world, name));

@@ -18,12 +18,12 @@ import { renameGroup } from './rename-group.ts';
 import type { SetGroupProperties } from './set-group-properties.ts';
 import { groupPolicyFields, setGroupProperties } from './set-group-properties.ts';
 
-/** A virtual server to be made: its group, and the two resources under which clients find it. */
+/** The settings for a new virtual server: its group, IP Address resource and Network Name resource. */
 export interface NewVirtualServerFields {
-  /** A group that is there and is used; empty = a new one. */
+  /** The name of an existing group to use. If empty, a new group is created. */
   readonly existingGroup: string;
   readonly description: string;
-  /** What is not said stays as it is; in a new group as new groups have it (P-1 to P-5). */
+  /** Omitted settings keep their current values, or the defaults in a new group (P-1 to P-5). */
   readonly policy: Pick<
     SetGroupProperties,
     'preferredOwners' | 'failoverThreshold' | 'failoverPeriodHours' | 'failback'
@@ -32,31 +32,30 @@ export interface NewVirtualServerFields {
   readonly networkName: VirtualServerPartFields;
 }
 
-/** The IP Address or the Network Name of a virtual server to be made. */
+/** The settings for a new virtual server's IP Address or Network Name resource. */
 export type VirtualServerPartFields = Pick<
   CreateResource,
   'resource' | 'description' | 'possibleOwners' | 'parameters'
 >;
 
-/** The Cluster Application wizard (U-25): a virtual server (G-23), and the resource of an application in it. */
+/** The Cluster Application wizard (U-25) creates a virtual server (G-23) and an application resource. */
 export interface ConfigureApplication extends AtDesk {
   readonly type: 'configureApplication';
-  /** The group of the virtual server; a new one has this name afterwards. */
+  /** The virtual server's group. For a new virtual server, the group is given this name. */
   readonly group: string;
-  /** Null = the group is a virtual server already. */
+  /** Null if the group is already a virtual server. */
   readonly virtualServer: NewVirtualServerFields | null;
-  /** Null = no resource for an application now. */
+  /** Null to skip creating the application resource. */
   readonly application: Omit<CreateResource, 'type' | 'group' | 'incomplete' | 'from'> | null;
 }
 
-/** Commands of which the wizard's is made: their rules are its rules. */
+/** The commands to which the wizard delegates both validation and execution. */
 const single = { createGroup, renameGroup, setGroupProperties, createResource };
 type Single = CreateGroup | RenameGroup | SetGroupProperties | CreateResource;
 
-/** What a command of the wizard makes; a refusal says it, so that the page is found where it can be put right. */
+/** Identifies a wizard step. Rejections include it so that the wizard can return to the relevant page. */
 type Part = 'group' | 'policy' | 'ipAddress' | 'networkName' | 'application';
 
-/** A command of the wizard and what it makes. */
 type Step = readonly [part: Part, command: Single];
 
 const specOf = (command: Single): CommandSpec<never> => single[command.type] as unknown as CommandSpec<never>;
@@ -68,7 +67,7 @@ const partSchema = z.strictObject({
   parameters: parameterFields,
 });
 
-/** The group: made, or taken as it is and called as it shall be called (E-28). */
+/** Returns the steps that create the group, or rename an existing one, and set its policy (E-28). */
 function groupSteps(group: string, { existingGroup, description, policy }: NewVirtualServerFields): Step[] {
   const { preferredOwners = [], ...rest } = policy;
   const isNew = existingGroup === '';
@@ -88,7 +87,7 @@ const newPart = (group: string, fields: VirtualServerPartFields) =>
 
 const from = ({ from: computer }: AtDesk): AtDesk => (computer === undefined ? {} : { from: computer });
 
-/** The single commands that lead to the same, in their order (E-25 to E-27, E-30). */
+/** Expands the wizard command into an equivalent command sequence (E-25 to E-27, E-30). */
 function stepsOf({ group, virtualServer, application, ...at }: ConfigureApplication): readonly Step[] {
   const steps: Step[] = [];
   if (virtualServer !== null) {
@@ -107,7 +106,7 @@ function stepsOf({ group, virtualServer, application, ...at }: ConfigureApplicat
   return steps;
 }
 
-/** Tries the steps one after the other on a copy of the world that nobody keeps. */
+/** Runs the steps in order in a transaction that is then discarded. */
 function trial(world: World, steps: readonly Step[]): Verdict {
   const tx = new Tx(world, { kind: 'start' });
   for (const [part, command] of steps) {
@@ -134,7 +133,10 @@ function query(world: World, command: ConfigureApplication): Verdict {
   return verdict.ok ? trial(world, stepsOf(command)) : verdict;
 }
 
-/** Cluster Application wizard (U-25, A-53): group, IP Address, Network Name and the application's resource as if made one by one, or nothing of it. */
+/**
+ * Cluster Application wizard (U-25, A-53). Atomically creates the group and its IP Address, Network Name and
+ * application resources.
+ */
 export const configureApplication: CommandSpec<ConfigureApplication> = {
   type: 'configureApplication',
   writesDatabase: true,

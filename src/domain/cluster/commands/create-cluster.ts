@@ -41,13 +41,19 @@ export interface CreateCluster extends AtDesk {
   readonly address: string;
   readonly account: string;
   readonly password: string;
-  /** Drive letter, `Local Quorum` or `Majority Node Set`; empty = the smallest suitable disk, without one a local quorum (Q-1, Q-3, Q-7). */
+  /**
+   * A drive letter, `Local Quorum` or `Majority Node Set`. If empty, the smallest suitable disk is used, or a
+   * local quorum if there is none (Q-1, Q-3, Q-7).
+   */
   readonly quorumDisk: string;
-  /** Advanced (minimum) configuration, `/min` (C-1): shared storage is neither checked nor taken over, but for a disk chosen as quorum. */
+  /**
+   * Advanced (minimum) configuration, `/min` (C-1). Shared disks are not checked or added to the cluster,
+   * except for an explicitly selected quorum disk.
+   */
   readonly minimum?: boolean;
 }
 
-/** The quorum disk that the command means; null = the quorum is none, or the disk cannot be it. */
+/** Returns the selected quorum disk, or null if the quorum uses no disk or the disk is unsuitable. */
 function quorumDisk(world: World, { node, ...command }: FieldsOf<CreateCluster>): Disk | null {
   const choice = proposedQuorum(world, { ...command, nodes: [node] });
   if (quorumWithoutDisk(choice) !== null) return null;
@@ -56,10 +62,10 @@ function quorumDisk(world: World, { node, ...command }: FieldsOf<CreateCluster>)
   );
 }
 
-/** Whether the wizard's choice is a disk. */
+/** Whether the quorum choice is a drive letter. */
 const isLetter = (choice: string): boolean => choice !== '' && quorumWithoutDisk(choice) === null;
 
-/** The connection in whose subnet clients would reach this address. */
+/** Finds the node's connection whose subnet contains the address. */
 function nicForAddress(world: World, node: string, address: string): Nic | undefined {
   return nicsOf(world, theNode(world, node)).find(
     (nic) => nic.address !== '' && sameSubnet(nic.address, address, nic.mask),
@@ -124,7 +130,7 @@ function networkOf(tx: Tx, nic: Nic): ClusterNetwork {
   );
 }
 
-/** The quorum resource: a disk, or what does without one (Q-1 to Q-3). */
+/** Returns the name, type and parameters of the quorum resource (Q-1 to Q-3). */
 function quorumParts(
   tx: Tx,
   { quorumDisk: choice }: FieldsOf<CreateCluster>,
@@ -140,7 +146,7 @@ function quorumParts(
   return { name: resourceType, resourceType, parameters: {} };
 }
 
-/** The core group: address, name, quorum (G-10). */
+/** Creates the Cluster Group with its IP Address, Network Name and quorum resources (G-10). */
 function buildCoreGroup(tx: Tx, node: NodeId, command: FieldsOf<CreateCluster>, disk: Disk | null): void {
   const nic = must(nicForAddress(tx.world, command.node, command.address));
   const group = addGroup(tx, 'Cluster Group', '', node);
@@ -171,7 +177,7 @@ function buildCoreGroup(tx: Tx, node: NodeId, command: FieldsOf<CreateCluster>, 
   bringUp(tx, group);
 }
 
-/** Each other shared disk gets a group of its own (E-28). */
+/** Creates a separate group for each remaining shared disk (E-28). */
 function buildDiskGroups(
   tx: Tx,
   node: NodeId,
@@ -200,7 +206,7 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** The wizard's work is done: the cluster exists with one node. Null, or why it could not be. */
+/** Completes the job by creating a one-node cluster. Returns the failure reason, or null on success. */
 export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string | null {
   const command = job.payload;
   const verdict = judgeCreate(tx.world, command);
@@ -230,7 +236,7 @@ export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string
   return null;
 }
 
-/** New Server Cluster wizard (U-21): checks, then a few minutes of work. */
+/** New Server Cluster wizard (U-21). Validates the settings and starts a job that takes a few minutes. */
 export const createCluster: CommandSpec<CreateCluster> = {
   type: 'createCluster',
   schema: () =>

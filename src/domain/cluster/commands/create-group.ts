@@ -18,7 +18,7 @@ export interface CreateGroup {
   readonly preferredOwners: string[];
 }
 
-/** Adds an empty group with the defaults of 2003 (P-1 to P-6). */
+/** Adds an empty group with the Windows Server 2003 defaults (P-1 to P-6). */
 export function addGroup(
   tx: Tx,
   name: string,

@@ -7,18 +7,21 @@ import { resourceTypeNames } from '../resources/resource-type-rules.ts';
 import { resourceTypeNamed } from '../resources/resource-types.ts';
 import { clusterAnswers } from './cluster-checks.ts';
 
-/** Names a type whose library no node has (C-5). */
+/** Registers a resource type whose DLL is not installed on any node (C-5). */
 export interface CreateResourceType {
   readonly type: 'createResourceType';
   readonly resourceType: string;
   readonly dll: string;
 }
 
-/** Types of Exchange have their names even before its Setup has run. */
+/** Exchange resource type names are reserved even before Exchange Setup has run. */
 const isTaken = (world: World, name: string): boolean =>
   resourceTypeNamed(world, name) !== undefined || resourceTypeNames.some((known) => sameName(known, name));
 
-/** Names a resource type in the cluster database (C-5). No node has its library, so nothing of it can be made [SIM]. */
+/**
+ * Registers a resource type in the cluster database (C-5). No node has its DLL, so resources of this type
+ * cannot be created [SIM].
+ */
 export const createResourceType: CommandSpec<CreateResourceType> = {
   type: 'createResourceType',
   writesDatabase: true,

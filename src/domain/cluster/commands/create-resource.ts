@@ -34,17 +34,20 @@ export interface CreateResource extends AtDesk {
   readonly resourceType: ResourceTypeName;
   readonly group: string;
   readonly separateMonitor: boolean;
-  /** Empty = all nodes (R-52). */
+  /** An empty list means all nodes (R-52). */
   readonly possibleOwners: string[];
   readonly dependsOn: string[];
   readonly parameters: ResourceParameterFields;
-  /** It may still lack what its type demands, to be completed later: cluster.exe makes it so (C-4), the wizard does not (U-24). */
+  /**
+   * Allows required parameters and dependencies to be added later. cluster.exe permits this (C-4), but the
+   * wizard does not (U-24).
+   */
   readonly incomplete?: boolean;
-  /** Keys below HKEY_LOCAL_MACHINE that go along with it (R-59): the last page of the wizard. */
+  /** The keys under HKEY_LOCAL_MACHINE to replicate (R-59), as entered on the wizard's last page. */
   readonly checkpoints?: string[];
 }
 
-/** What stands in every new resource; shared with the wizards that make some on their way. */
+/** The schema fields for a new resource, shared with other wizards that create resources. */
 export const newResourceFields = {
   resource: z.string(),
   description: z.string(),
@@ -77,7 +80,10 @@ function dependencyRefusal(world: World, command: CreateResource): Refusal {
   );
 }
 
-/** The System Attendant makes its virtual server at once, so it is never made in parts (E-29). */
+/**
+ * Rejects missing parameters or dependencies unless `incomplete` is set. A System Attendant must always be
+ * complete, because it creates its virtual server immediately (E-29).
+ */
 function incompleteRefusal(
   { resourceType, parameters, incomplete }: CreateResource,
   dependsOn: readonly Resource[],
@@ -95,7 +101,10 @@ function typeRefusal(world: World, resourceType: ResourceTypeName): Refusal {
   );
 }
 
-/** The name of a virtual server that is at work in another group; an object that was left behind is no obstacle (A-17, E-70). */
+/**
+ * Rejects a name that a virtual server in another group is using. An orphaned server object does not block
+ * the name (A-17, E-70).
+ */
 function serverRefusal(world: World, command: CreateResource): Refusal {
   if (command.resourceType !== attendantType) return null;
   const names = dependenciesOf(world, command).flatMap(({ parameters }) => parameters.networkName ?? []);
@@ -116,7 +125,10 @@ function checkpointsRefusal(world: World, command: CreateResource): Refusal {
   return null;
 }
 
-/** The System Attendant makes a virtual server of the organisation (E-29, E-35). */
+/**
+ * Creating a System Attendant adds a virtual server to the organization, which requires Exchange permissions
+ * (E-29, E-35).
+ */
 function attendantRefusal(world: World, { resourceType, group, from }: CreateResource): Refusal {
   if (resourceType !== attendantType) return null;
   const owner = must(world.entities.node[theGroup(world, group).owner]).name;
@@ -149,7 +161,11 @@ function query(world: World, command: CreateResource): Verdict {
   ]);
 }
 
-/** New Resource wizard (E-26 to E-30, U-24, U-26), and cluster.exe, which may leave parts to later lines (C-4). A System Attendant makes the rest of the EVS (E-12 to E-17). */
+/**
+ * Creates a resource from the New Resource wizard (E-26 to E-30, U-24, U-26) or from cluster.exe, which can
+ * complete it with later commands (C-4). Creating a System Attendant also creates the other EVS resources
+ * (E-12 to E-17).
+ */
 export const createResource: CommandSpec<CreateResource> = {
   type: 'createResource',
   writesDatabase: true,

@@ -8,7 +8,7 @@ export interface DeleteGroup {
   readonly group: string;
 }
 
-/** Deletes an empty group; the Cluster Group stays (G-10). */
+/** Deletes an empty group. The Cluster Group cannot be deleted (G-10). */
 export const deleteGroup: CommandSpec<DeleteGroup> = {
   type: 'deleteGroup',
   writesDatabase: true,

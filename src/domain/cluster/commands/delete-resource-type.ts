@@ -8,7 +8,7 @@ export interface DeleteResourceType {
   readonly resourceType: string;
 }
 
-/** Takes a resource type that a person named out of the cluster database (C-5); those of the product stay [SIM]. */
+/** Unregisters a custom resource type (C-5). Built-in types cannot be deleted [SIM]. */
 export const deleteResourceType: CommandSpec<DeleteResourceType> = {
   type: 'deleteResourceType',
   writesDatabase: true,

@@ -9,7 +9,10 @@ export interface DeleteResource {
   readonly resource: string;
 }
 
-/** Deletes a resource that is offline, with its dependents. What a System Attendant wrote into the directory stays there (E-70). */
+/**
+ * Deletes an offline resource and its dependents (R-27, R-28). A System Attendant's objects remain in Active
+ * Directory (E-70).
+ */
 export const deleteResource: CommandSpec<DeleteResource> = {
   type: 'deleteResource',
   writesDatabase: true,

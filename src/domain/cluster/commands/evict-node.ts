@@ -27,10 +27,10 @@ function forgetNode(tx: Tx, id: NodeId): void {
   for (const group of rows(tx.world, 'group')) {
     tx.patch('group', group.id, { preferredOwners: group.preferredOwners.filter((owner) => owner !== id) });
   }
-  for (const group of orphanedGroups(tx.world)) takeOverGroup(tx, group); // G-7: the others keep what it had
+  for (const group of orphanedGroups(tx.world)) takeOverGroup(tx, group); // G-7
 }
 
-/** Whether the node hears that it is evicted, so that it is cleaned at once (N-28). */
+/** Whether the node can be notified of its eviction and cleaned up immediately (N-28). */
 function isTold(world: World, id: NodeId): boolean {
   return (
     isRunning(world, id) &&
@@ -38,7 +38,10 @@ function isTold(world: World, id: NodeId): boolean {
   );
 }
 
-/** Takes the node out of the cluster database (N-28, N-29, U-16). It comes back only through Add Nodes, with a new id (N-31). */
+/**
+ * Removes the node from the cluster database (N-28, N-29, U-16). It can rejoin only through Add Nodes, with a
+ * new ID (N-31).
+ */
 export const evictNode: CommandSpec<EvictNode> = {
   type: 'evictNode',
   writesDatabase: true,

@@ -3,13 +3,12 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { resourceChart, resourceState } from '../states.ts';
 import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
 
-/** Initiate Failure. */
 export interface FailResource {
   readonly type: 'failResource';
   readonly resource: string;
 }
 
-/** Initiate Failure: counts as a real failure. */
+/** The Initiate Failure command. The cluster treats it as a real failure. */
 export const failResource: CommandSpec<FailResource> = {
   type: 'failResource',
   schema: () => nameOnly('resource'),

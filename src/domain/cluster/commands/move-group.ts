@@ -7,14 +7,17 @@ import { availableTargets, pickTarget } from '../groups/failover.ts';
 import { possibleOwnersOf } from '../resources/resources.ts';
 import { clusterAnswers, knownGroup, memberNode, nodeIn, theGroup } from './cluster-checks.ts';
 
-/** `to` empty = Best Possible. */
+/** An empty `to` selects the Best Possible node. */
 export interface MoveGroup {
   readonly type: 'moveGroup';
   readonly group: string;
   readonly to: string;
 }
 
-/** Moves a group in order: offline, new owner, online (P-17, P-18, P-33). `to` empty = Best Possible. */
+/**
+ * Performs a planned move: takes the group offline, changes its owner and brings it online (P-17, P-18,
+ * P-33).
+ */
 export const moveGroup: CommandSpec<MoveGroup> = {
   type: 'moveGroup',
   schema: () => z.strictObject({ group: z.string(), to: z.string() }),

@@ -6,12 +6,14 @@ import { theNode } from '../../windows/commands/computer-checks.ts';
 import { destroyCluster } from '../cluster-building.ts';
 import { members } from '../members.ts';
 
-/** The last node takes the cluster with it (N-32). */
+/** Whether only one node remains. Removing it deletes the cluster (N-32). */
 export function isLastMember(world: World): boolean {
   return members(world).length === 1;
 }
 
-/** What a person should know before: what goes with the node, and what stays behind on it (N-32, N-33). */
+/**
+ * Warns if removing the node would delete the cluster or leave Exchange installed on the node (N-32, N-33).
+ */
 export function removalWarnings(world: World, name: string): readonly Reason[] {
   const node = theNode(world, name);
   const cluster = world.cluster?.name ?? '';
@@ -22,7 +24,7 @@ export function removalWarnings(world: World, name: string): readonly Reason[] {
   ];
 }
 
-/** Nothing is left of the cluster when its last node goes: its disks are ordinary disks (N-32). */
+/** Deletes the cluster along with its last node. The cluster disks become ordinary disks (N-32). */
 export function removeWithCluster(tx: Tx, id: NodeId): void {
   const { name } = tx.get('node', id);
   const cluster = tx.world.cluster?.name ?? '';

@@ -11,7 +11,7 @@ export interface OfflineGroup {
   readonly group: string;
 }
 
-/** Takes every resource of the group offline, dependents first, and remembers it (R-13, R-20, G-12). */
+/** Takes the group's resources offline, dependents first, and persists that state (R-13, R-20, G-12). */
 export const offlineGroup: CommandSpec<OfflineGroup> = {
   type: 'offlineGroup',
   schema: () => nameOnly('group'),

@@ -11,7 +11,7 @@ export interface OfflineResource {
   readonly resource: string;
 }
 
-/** What depends on it goes offline too and stays so (R-23, G-12). */
+/** Sets the persistent state of the resource and its dependents to offline (R-23, G-12). */
 function forgetWithDependents(tx: Tx, resource: Resource): void {
   tx.patch('resource', resource.id, { wantOnline: false });
   for (const other of dependentsOf(tx.world, resource.id)) forgetWithDependents(tx, other);

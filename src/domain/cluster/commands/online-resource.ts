@@ -11,13 +11,13 @@ export interface OnlineResource {
   readonly resource: string;
 }
 
-/** A resource that shall be online needs what it depends on. */
+/** Sets the persistent state of the resource and its dependencies to online. */
 function wantWithDependencies(tx: Tx, resource: Resource): void {
   tx.patch('resource', resource.id, { wantOnline: true });
   for (const id of resource.dependsOn) wantWithDependencies(tx, tx.get('resource', id));
 }
 
-/** Whether the resource, or something that it needs, is still going offline. */
+/** Whether the resource or any of its dependencies is still going offline. */
 function stillStopping(world: World, resource: Resource): boolean {
   return (
     resourceState(world, resource.id) === 'Offline Pending' ||

@@ -8,7 +8,7 @@ export interface PauseNode {
   readonly node: string;
 }
 
-/** Keeps the node a member but lets no group come to it (N-3, N-6 to N-9). */
+/** Pauses a node. It remains a member, but groups cannot move to it (N-3, N-6 to N-9). */
 export const pauseNode: CommandSpec<PauseNode> = {
   type: 'pauseNode',
   schema: () => nameOnly('node'),

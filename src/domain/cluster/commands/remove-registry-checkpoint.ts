@@ -11,7 +11,7 @@ export interface RemoveRegistryCheckpoint {
   readonly key: string;
 }
 
-/** Takes a key of the registry out of those that go along with a resource; the nodes keep their values. */
+/** Stops replicating a registry key for a resource. Each node keeps its current values. */
 export const removeRegistryCheckpoint: CommandSpec<RemoveRegistryCheckpoint> = {
   type: 'removeRegistryCheckpoint',
   writesDatabase: true,

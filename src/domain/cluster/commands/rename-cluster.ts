@@ -14,14 +14,14 @@ export interface RenameCluster {
   readonly name: string;
 }
 
-/** The Cluster Name, as long as its old name is on the network. */
+/** Returns the Cluster Name resource if its name is currently registered on the network. */
 function registeredName(world: World): Resource | undefined {
   const resource = clusterNameResource(world);
   if (resource === undefined) return undefined;
   return ['Offline', 'Failed'].includes(resourceState(world, resource.id)) ? undefined : resource;
 }
 
-/** It goes on under the old name until it is taken offline and brought online. */
+/** Adds a warning that the old name stays in use until the resource is restarted. */
 function withWarning(world: World, verdict: Verdict): Verdict {
   const resource = registeredName(world);
   if (!verdict.ok || resource === undefined) return verdict;
@@ -29,7 +29,7 @@ function withWarning(world: World, verdict: Verdict): Verdict {
   return { ...verdict, warnings: [{ reason: 'resource.nameTakenLater', params }] };
 }
 
-/** Gives the cluster another name; the Cluster Name resource takes it when it next comes online. */
+/** Renames the cluster. The name takes effect when the Cluster Name resource next comes online. */
 export const renameCluster: CommandSpec<RenameCluster> = {
   type: 'renameCluster',
   writesDatabase: true,

@@ -10,7 +10,6 @@ export interface RenameGroup {
   readonly name: string;
 }
 
-/** Gives a group another name. */
 export const renameGroup: CommandSpec<RenameGroup> = {
   type: 'renameGroup',
   writesDatabase: true,

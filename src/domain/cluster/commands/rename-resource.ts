@@ -10,7 +10,7 @@ export interface RenameResource {
   readonly name: string;
 }
 
-/** Gives a resource another name; what it is on the network stays. */
+/** Renames a resource without changing its network name. */
 export const renameResource: CommandSpec<RenameResource> = {
   type: 'renameResource',
   writesDatabase: true,

@@ -10,7 +10,7 @@ import { startJob } from '../../windows/jobs.ts';
 import type { JobOf } from '../../windows/world.ts';
 import { putSavedComputer } from '../saved-computer.ts';
 
-/** Automated System Recovery: the numbers of the backups whose floppy and whose medium go in (A-2). */
+/** `floppy` and `media` are the backup numbers of the inserted ASR floppy disk and backup media (A-2). */
 export interface RestoreNode {
   readonly type: 'restoreNode';
   readonly node: string;
@@ -18,7 +18,7 @@ export interface RestoreNode {
   readonly media: number;
 }
 
-/** What has to be there (A-2): a floppy, and the medium that was written together with it. */
+/** Requires an ASR floppy disk and readable media from the same backup (A-2). */
 function missingPart(world: World, { node: name, floppy, media }: FieldsOf<RestoreNode>): Refusal {
   const node = theNode(world, name);
   const disk = backupNumbered(node, floppy);
@@ -37,7 +37,10 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** The computer is as it was, and starts; its Cluster service joins by itself and takes over what the others know (A-7). */
+/**
+ * Restores the saved state and starts the computer. Its Cluster service rejoins automatically and receives
+ * the current configuration (A-7).
+ */
 export function finishRestoreNode(tx: Tx, job: JobOf<'restoreNode'>): string | null {
   const command = job.payload;
   const missing = missingPart(tx.world, command);
@@ -49,7 +52,7 @@ export function finishRestoreNode(tx: Tx, job: JobOf<'restoreNode'>): string | n
   return null;
 }
 
-/** Automated System Recovery: F2 in text-mode Setup, the floppy, the medium (A-3, A-7). The system volume is formatted (A-6). */
+/** Runs Automated System Recovery from text-mode Setup (A-3, A-7). This formats the system volume (A-6). */
 export const restoreNode: CommandSpec<RestoreNode> = {
   type: 'restoreNode',
   schema: () =>

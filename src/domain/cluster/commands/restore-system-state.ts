@@ -10,7 +10,7 @@ import type { JobOf } from '../../windows/world.ts';
 import { putSavedComputer } from '../saved-computer.ts';
 import { isActive } from '../states.ts';
 
-/** From a running Windows: the number of the backup. */
+/** `backup` is the number of the backup set to restore. */
 export interface RestoreSystemState {
   readonly type: 'restoreSystemState';
   readonly node: string;
@@ -33,7 +33,10 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** Registry, domain and connections are as they were; programs that had been there are not (A-10). The rest needs a restart. */
+/**
+ * Restores the registry, domain membership and network connections, but not installed programs (A-10). A
+ * restart completes the restore.
+ */
 export function finishRestoreSystemState(tx: Tx, job: JobOf<'restoreSystemState'>): string | null {
   const command = job.payload;
   const missing = missingPart(tx.world, command);
@@ -43,7 +46,7 @@ export function finishRestoreSystemState(tx: Tx, job: JobOf<'restoreSystemState'
   const { windowsComponents, exchange, goexchange } = node;
   const { goexchange: _saved, ...state } = saved.node;
   const programs = { windowsComponents, exchange, ...(goexchange === undefined ? {} : { goexchange }) };
-  // Without the cluster in it, the node knows as little of the cluster as before.
+  // A backup without the cluster database cannot restore a missing cluster configuration.
   const knows = contents.includes('clusterDatabase') || node.lacksConfiguration !== true;
   const row = { ...state, ...programs, lacksConfiguration: !knows };
   putSavedComputer(tx, node, { ...saved, node: row });
@@ -51,7 +54,7 @@ export function finishRestoreSystemState(tx: Tx, job: JobOf<'restoreSystemState'
   return null;
 }
 
-/** Restores the System State of a backup into a running Windows (A-10). */
+/** Restores a System State backup while Windows is running (A-10). */
 export const restoreSystemState: CommandSpec<RestoreSystemState> = {
   type: 'restoreSystemState',
   schema: () =>

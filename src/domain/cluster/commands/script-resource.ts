@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceBehaviour } from '../world.ts';
 import { knownResource, theResource } from './cluster-checks.ts';
 
-/** For behaviour cases: what a resource does whose insides do not matter; null = as its type does. */
+/** Overrides a resource's behavior in a test scenario. Null restores the resource type's behavior. */
 export interface ScriptResource {
   readonly type: 'scriptResource';
   readonly resource: string;
@@ -13,7 +13,7 @@ export interface ScriptResource {
 
 const ms = z.optional(z.int().check(z.nonnegative()));
 
-/** Gives a resource insides of its own, for cases in which they do not matter; the rules around it stay those of the product. */
+/** Stubs how a resource starts and stops in a test scenario. The normal cluster rules still apply. */
 export const scriptResource: CommandSpec<ScriptResource> = {
   type: 'scriptResource',
   schema: () =>
@@ -31,7 +31,7 @@ export const scriptResource: CommandSpec<ScriptResource> = {
       ),
     }),
   by: ['instructor', 'script'],
-  place: 'Behaviour case',
+  place: 'Test scenario',
   query: (world, { resource }) => judge([() => knownResource(world, resource)]),
   execute(tx, { resource, behaviour }) {
     tx.patch('resource', theResource(tx.world, resource).id, { behaviour });

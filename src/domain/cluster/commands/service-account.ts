@@ -4,7 +4,7 @@ import { accountNamed } from '../../windows/accounts.ts';
 import { theNode } from '../../windows/commands/computer-checks.ts';
 import { mustAdministerNode } from '../../windows/commands/logon-support.ts';
 
-/** The account exists, the password is right and can be used without being changed first (L-47). */
+/** Checks that the account exists and that its password is correct and does not have to be changed (L-47). */
 export function accountRefusal(world: World, name: string, password: string): Refusal {
   const account = accountNamed(world, name);
   return (
@@ -15,7 +15,10 @@ export function accountRefusal(world: World, name: string, password: string): Re
   );
 }
 
-/** Who builds the cluster administers the computer (L-47). One that is in no domain yet is left to the analysis (L-46). */
+/**
+ * Requires the user to be an administrator of the node (L-47). Workgroup computers pass this check, because
+ * the configuration analysis rejects them (L-46).
+ */
 export function administers(world: World, from: string, node: string): Refusal {
   return theNode(world, node).domain === null ? null : mustAdministerNode(world, from, node);
 }

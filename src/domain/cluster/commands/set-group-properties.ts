@@ -26,7 +26,10 @@ const failback = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('window'), from: hour, to: hour }),
 ]);
 
-/** Preferred owners, failover and failback (P-1 to P-5); shared with the wizard that sets them on its way. */
+/**
+ * The schema fields for preferred owners, failover and failback (P-1 to P-5), shared with the Cluster
+ * Application wizard.
+ */
 export const groupPolicyFields = {
   preferredOwners: z.optional(z.array(z.string())),
   failoverThreshold: z.optional(z.int().check(z.nonnegative())),
@@ -34,7 +37,10 @@ export const groupPolicyFields = {
   failback: z.optional(failback),
 };
 
-/** The property sheet of a group (U-31): preferred owners, failover and failback policy (P-1 to P-5), and PersistentState, which the sheet has not (G-11). */
+/**
+ * Applies a group's property sheet (U-31), including its failover and failback policy (P-1 to P-5). Can also
+ * set PersistentState, which is not on the sheet (G-11).
+ */
 export const setGroupProperties: CommandSpec<SetGroupProperties> = {
   type: 'setGroupProperties',
   writesDatabase: true,

@@ -4,13 +4,13 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { networkNamed, rows } from '../../core/tables.ts';
 import { clusterAnswers } from './cluster-checks.ts';
 
-/** All networks, first first (W-38). */
+/** `networks` lists every network, highest priority first (W-38). */
 export interface SetNetworkPriority {
   readonly type: 'setNetworkPriority';
   readonly networks: string[];
 }
 
-/** The order in which networks carry the cluster's own traffic (W-38, Q-29). */
+/** Sets the network priority for internal cluster communication (W-38, Q-29). */
 export const setNetworkPriority: CommandSpec<SetNetworkPriority> = {
   type: 'setNetworkPriority',
   writesDatabase: true,

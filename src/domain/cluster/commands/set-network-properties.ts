@@ -13,7 +13,7 @@ export interface SetNetworkProperties {
   readonly role?: NetworkRole;
 }
 
-/** The property sheet of a cluster network (U-34, W-1 to W-4, W-43). */
+/** Applies a cluster network's property sheet (U-34, W-1 to W-4, W-43). */
 export const setNetworkProperties: CommandSpec<SetNetworkProperties> = {
   type: 'setNetworkProperties',
   writesDatabase: true,

@@ -16,7 +16,7 @@ export interface SetQuorum {
   readonly maxLogSizeKb?: number;
 }
 
-/** Makes another resource the quorum of the cluster while it runs, and sets the size of its log. */
+/** Changes a running cluster's quorum resource and sets the maximum quorum log size. */
 export const setQuorum: CommandSpec<SetQuorum> = {
   type: 'setQuorum',
   schema: () =>

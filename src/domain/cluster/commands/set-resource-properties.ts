@@ -29,17 +29,17 @@ export interface SetResourceProperties {
   readonly pendingTimeoutMs?: number;
   /** RetryPeriodOnFailure (R-42); null = never. */
   readonly retryPeriodMs?: number | null;
-  /** 0 = the type's value. */
+  /** Zero selects the resource type's interval. */
   readonly looksAliveMs?: number;
   readonly isAliveMs?: number;
-  /** PersistentState (R-45); null = unset, the group's counts (G-11). */
+  /** PersistentState (R-45). If null, the group's value applies (G-11). */
   readonly persistentState?: boolean | null;
-  /** Physical Disk, while it is online: the maintenance mode (C-4). */
+  /** Turns maintenance mode on or off for an online Physical Disk resource (C-4). */
   readonly maintenance?: boolean;
   readonly parameters?: ResourceParameterFields;
 }
 
-/** Whether `from` reaches `to` along dependencies: adding the opposite one would close a ring (R-25). */
+/** Whether `from` is `to` or depends on it transitively. Used to detect dependency cycles (R-25). */
 function reaches(world: World, from: ResourceId, to: ResourceId): boolean {
   return (
     from === to || must(world.entities.resource[from]).dependsOn.some((next) => reaches(world, next, to))
@@ -48,7 +48,7 @@ function reaches(world: World, from: ResourceId, to: ResourceId): boolean {
 
 function dependencyRefusal(world: World, row: Resource, names: readonly string[]): Refusal {
   const depends = names.map((name) => theResource(world, name));
-  // What it lacked before may still be to come (C-4); what it has and needs stays.
+  // An incomplete resource may stay incomplete (C-4), but a complete one must keep its required dependencies.
   const missing =
     missingDependency(partsOf(world, row)) === undefined
       ? missingDependency({ ...partsOf(world, row), dependsOn: depends })
@@ -69,7 +69,7 @@ function dependencyRefusal(world: World, row: Resource, names: readonly string[]
 
 function currentFields(world: World, row: Resource): ResourceParameterFields {
   const { network, disk, ...rest } = row.parameters;
-  const networkName = network === undefined ? undefined : world.entities.network[network]?.name; // I-3: it may have gone
+  const networkName = network === undefined ? undefined : world.entities.network[network]?.name; // I-3: the network may have been deleted
   return {
     ...rest,
     ...(networkName === undefined ? {} : { network: networkName }),
@@ -95,7 +95,7 @@ function parametersRefusal(world: World, row: Resource, parameters: ResourcePara
   );
 }
 
-/** C-4: only a disk that is online has the mode. */
+/** Maintenance mode is available only for online disks (C-4). */
 function maintenanceRefusal(world: World, row: Resource): Refusal {
   const canHaveIt = row.resourceType === 'Physical Disk' && resourceState(world, row.id) === 'Online';
   return refuseIf(!canHaveIt, 'resource.noMaintenance', { resource: row.name });
@@ -126,7 +126,7 @@ function query(world: World, command: SetResourceProperties): Verdict {
   ]);
 }
 
-/** The property sheet of a resource (U-32, R-31 to R-44, R-52). */
+/** Applies a resource's property sheet (U-32, R-31 to R-44, R-52). */
 export const setResourceProperties: CommandSpec<SetResourceProperties> = {
   type: 'setResourceProperties',
   writesDatabase: true,

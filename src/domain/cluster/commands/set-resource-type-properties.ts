@@ -14,7 +14,7 @@ export interface SetResourceTypeProperties {
 
 const maxDword = 0xffffffff;
 
-/** The property sheet of a resource type: how often resources without a value of their own are asked. */
+/** Sets a resource type's description and default polling intervals. */
 export const setResourceTypeProperties: CommandSpec<SetResourceTypeProperties> = {
   type: 'setResourceTypeProperties',
   writesDatabase: true,

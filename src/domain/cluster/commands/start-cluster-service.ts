@@ -9,7 +9,7 @@ import { quorumKind } from '../membership/quorum-kind.ts';
 import { parseStartSwitches } from '../membership/start-switches.ts';
 import { memberNode, nodeIn } from './cluster-checks.ts';
 
-/** `switches`: what stands behind `net start clussvc`, for example `/forcequorum A,B` (Q-41 to Q-45). */
+/** `switches` contains the arguments to `net start clussvc`, such as `/forcequorum A,B` (Q-41 to Q-45). */
 export interface StartClusterService {
   readonly type: 'startClusterService';
   readonly node: string;
@@ -28,10 +28,13 @@ function switchRefusal(world: World, text: string): Refusal {
   );
 }
 
-/** States of the service in which the Service Control Manager takes a start. */
+/** The states in which the Service Control Manager accepts a start request. */
 const startable: readonly string[] = ['stopped', 'waitingForRestart'];
 
-/** Starts the Cluster service: it joins, or forms when nobody answers (N-14, N-17); with switches for a quorum in trouble (Q-41 to Q-45). */
+/**
+ * Starts the Cluster service, which joins the cluster or forms it if no node responds (N-14, N-17). Accepts
+ * the quorum recovery switches (Q-41 to Q-45).
+ */
 export const startClusterService: CommandSpec<StartClusterService> = {
   type: 'startClusterService',
   schema: () =>
@@ -47,7 +50,7 @@ export const startClusterService: CommandSpec<StartClusterService> = {
       () => runningNode(world, node),
       () => refuseIf(theNode(world, node).lacksConfiguration === true, 'node.lacksConfiguration', { node }),
       () => nodeIn(world, node, ['Down'], 'node.serviceRunning'),
-      // One that has begun to start goes on with the switches that it was started with.
+      // A service that is already starting keeps its original switches.
       () =>
         refuseIf(
           !startable.includes(chartPath(world, `clussvc:${theNode(world, node).id}`)),

@@ -9,7 +9,7 @@ export interface StopClusterService {
   readonly node: string;
 }
 
-/** Stops the Cluster service in order: its groups move first (N-20). */
+/** Stops the Cluster service cleanly after moving the node's groups (N-20). */
 export const stopClusterService: CommandSpec<StopClusterService> = {
   type: 'stopClusterService',
   schema: () => nameOnly('node'),
@@ -20,7 +20,7 @@ export const stopClusterService: CommandSpec<StopClusterService> = {
       () => memberNode(world, node),
       () => runningNode(world, node),
       () =>
-        // A service that is about to be started anew can be stopped for good (Q-38).
+        // Stopping a service that is waiting to restart is allowed, and cancels the restart (Q-38).
         refuseIf(
           chartPath(world, `clussvc:${theNode(world, node).id}`) === 'stopped',
           'node.serviceNotRunning',

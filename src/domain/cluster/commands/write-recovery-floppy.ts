@@ -3,13 +3,15 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { backupsOf, newestRecoverySet } from '../../windows/backups.ts';
 import { noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
 
-/** The second half of a set for Automated System Recovery. */
+/** Completes an Automated System Recovery backup set. */
 export interface WriteRecoveryFloppy {
   readonly type: 'writeRecoveryFloppy';
   readonly node: string;
 }
 
-/** A blank floppy goes in: the second half of the newest set, with the signatures and partitions of the disks. */
+/**
+ * Writes the floppy disk for the latest ASR backup. It stores disk signatures and partition layouts (A-1).
+ */
 export const writeRecoveryFloppy: CommandSpec<WriteRecoveryFloppy> = {
   type: 'writeRecoveryFloppy',
   schema: () => nameOnly('node'),

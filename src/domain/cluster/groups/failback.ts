@@ -9,7 +9,10 @@ import { availableTargets } from './failover.ts';
 const dayMs = 86_400_000;
 const hourMs = 3_600_000;
 
-/** Ms until the window opens; 0 when it is open now (P-26 to P-28). Null: failback is prevented. */
+/**
+ * Returns the milliseconds until the failback window opens, 0 if it is open, or null if failback is prevented
+ * (P-26 to P-28).
+ */
 export function msUntilFailback(world: World, failback: Failback): number | null {
   if (failback.kind === 'prevent') return null;
   if (failback.kind === 'immediate') return 0;
@@ -20,14 +23,20 @@ export function msUntilFailback(world: World, failback: Failback): number | null
   return inside ? 0 : (from - timeOfDay + dayMs) % dayMs;
 }
 
-/** The best preferred owner that is available, when it is not the owner already (P-25, P-30). */
+/**
+ * Returns the first available preferred owner, or null if there is none or it already owns the group (P-25,
+ * P-30).
+ */
 function failbackTarget(world: World, group: Group): NodeId | null {
   const available = availableTargets(world, group);
   const best = group.preferredOwners.find((node) => node === group.owner || available.includes(node));
   return best === undefined || best === group.owner ? null : best;
 }
 
-/** Looks whether groups may go back to a node that has come up, now or when their window opens (P-24 to P-32). */
+/**
+ * Schedules a failback check for each group that prefers a node that has just come up. The check waits for
+ * the group's failback window (P-24 to P-32).
+ */
 export function evaluateFailback(tx: Tx, node: NodeId): void {
   for (const group of rows(tx.world, 'group')) {
     const wait = msUntilFailback(tx.world, group.failback);
@@ -36,7 +45,7 @@ export function evaluateFailback(tx: Tx, node: NodeId): void {
   }
 }
 
-/** Moves a group back when that is still right at this instant. */
+/** Fails a group back if it is idle, its window is open and a preferred owner is still available. */
 export function failBackNow(tx: Tx, groupId: Group['id']): void {
   const group = tx.find('group', groupId);
   if (group === undefined || msUntilFailback(tx.world, group.failback) !== 0) return;

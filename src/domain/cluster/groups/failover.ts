@@ -11,19 +11,22 @@ import { resourceChart, resourceState } from '../states.ts';
 import type { Group } from '../world.ts';
 import { chooseTarget, type TargetSituation } from './target-choice.ts';
 
-/** Whether the group holds the quorum device: such a group follows the quorum (P-19). */
+/** Whether the group contains the quorum resource. That group always moves to the quorum owner (P-19). */
 export function holdsQuorum(world: World, group: Group): boolean {
   return quorumResource(world)?.group === group.id;
 }
 
-/** The members that can agree on a new owner: those that hear the present one, or the quorum owner when that one is gone (W-26). */
+/**
+ * Returns the members that can agree on a new owner: the current owner's partition, or the quorum owner's if
+ * the current owner has failed (W-26).
+ */
 function voters(world: World, group: Group): readonly NodeId[] {
   const serving = servingMembers(world);
   const speaker = serving.includes(group.owner) ? group.owner : quorumOwner(world);
   return speaker === null || !serving.includes(speaker) ? serving : partitionOf(world, speaker);
 }
 
-/** Nodes that pass the filter for a new owner: Up, possible, not the current one (P-20). */
+/** Returns the possible owners that are up and reachable, excluding the current owner (P-20). */
 export function availableTargets(world: World, group: Group): readonly NodeId[] {
   const heard = voters(world, group);
   return possibleOwnersOf(world, group).filter(
@@ -41,7 +44,10 @@ function repellingNodes(world: World, group: Group): readonly NodeId[] {
     .map((other) => other.owner);
 }
 
-/** Chooses a new owner, drawing from the seed where chance decides; null = none (P-22). */
+/**
+ * Selects a new owner, using the seeded generator for random choices. Returns null if no node is eligible
+ * (P-22).
+ */
 export function pickTarget(tx: Tx, group: Group, situation: TargetSituation): NodeId | null {
   const { world } = tx;
   const available = availableTargets(world, group);
@@ -59,23 +65,26 @@ export function pickTarget(tx: Tx, group: Group, situation: TargetSituation): No
   if (answer.kind === 'none') return null;
   if (answer.kind === 'node') return answer.node;
   const chosen = answer.nodes[tx.draw(`target:group#${group.serial}`, [0, answer.nodes.length - 1])];
-  invariant(chosen !== undefined, 'a draw among targets hit none');
+  invariant(chosen !== undefined, 'the random target index is out of range');
   return chosen;
 }
 
-/** Failovers of the group that lie inside its period (P-7, P-8). */
+/** Counts the group's failovers within its failover period (P-7, P-8). */
 export function countedFailovers(world: World, group: Group): number {
   const from = world.now - group.failoverPeriodHours * 3_600_000;
   return group.failovers.filter((at) => at > from).length;
 }
 
-/** Restarts are counted on the node where they happen: each has its own three (P-12). */
+/** Resets the failure counts, because the restart threshold applies separately on each node (P-12). */
 function countAnew(tx: Tx, group: Group): void {
   for (const { id, failures } of resourcesOf(tx.world, group))
     if (failures.length > 0) tx.patch('resource', id, { failures: [] });
 }
 
-/** Gives a group to a node; the quorum goes with its group in order (Q-13: release, then reserve). */
+/**
+ * Changes a group's owner. If it contains the quorum, the old owner releases the device and the new owner
+ * reserves it (Q-13).
+ */
 export function transferGroup(tx: Tx, group: Group, target: NodeId): void {
   const from = group.owner;
   tx.patch('group', group.id, { owner: target });
@@ -84,15 +93,16 @@ export function transferGroup(tx: Tx, group: Group, target: NodeId): void {
   tx.ask(`clussvc:${from}`, { type: 'GROUPS_CHANGED' });
 }
 
-/** What ran in the group is gone without a stop. */
+/** Marks the group's resources as lost, without stopping them cleanly. */
 export function loseResources(tx: Tx, group: Group): void {
   for (const { id } of resourcesOf(tx.world, group))
     if (resourceState(tx.world, id) !== 'Offline') tx.ask(resourceChart(id), { type: 'LOST' });
 }
 
 /**
- * Takes a group away from a node that is no longer a member and starts it elsewhere (P-34). If it can run nowhere it stays
- * with the node that had it, offline (P-22, N-7); only when that one was evicted does some member keep it (G-7).
+ * Fails over a group whose owner has left the membership (P-34). If no node is eligible, the group stays
+ * offline with its current owner (P-22, N-7). If that owner was evicted, the group is assigned to a remaining
+ * member instead (G-7).
  */
 export function takeOverGroup(tx: Tx, group: Group): void {
   loseResources(tx, group);
@@ -114,20 +124,20 @@ export function takeOverGroup(tx: Tx, group: Group): void {
   tx.ask(`group:${group.id}`, { type: 'TAKEN_OVER' });
 }
 
-/** Groups whose owner is not a member: those of nodes that died. */
+/** Returns the groups whose owner is no longer in the agreed membership. */
 export function orphanedGroups(world: World): readonly Group[] {
   const agreed = agreedMembers(world);
   return rows(world, 'group').filter((group) => !agreed.includes(group.owner));
 }
 
-/** Whether anything in the group still runs or changes. */
+/** Whether any resource in the group is online or pending. */
 export function groupRuns(world: World, group: Group): boolean {
   return resourcesOf(world, group).some(
     (resource) => !['Offline', 'Failed'].includes(resourceState(world, resource.id)),
   );
 }
 
-/** Counts one failover against the threshold (P-10). */
+/** Records a failover, which counts toward the failover threshold (P-10). */
 export function countFailover(tx: Tx, group: Group): void {
   const from = tx.world.now - group.failoverPeriodHours * 3_600_000;
   tx.patch('group', group.id, {

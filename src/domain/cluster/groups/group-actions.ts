@@ -20,11 +20,14 @@ import { shallBeOnline } from './persistent-state.ts';
 
 function rowOf(world: World, chartId: string): Group {
   const group = world.entities.group[chartId.slice('group:'.length) as GroupId];
-  invariant(group !== undefined, `chart ${chartId} without its group`);
+  invariant(group !== undefined, `chart ${chartId} has no group`);
   return group;
 }
 
-/** Whether some were asked to come online at this instant and have yet to hear of it: the group is not done (V-46). */
+/**
+ * Whether any resource has an ONLINE event that is due but still queued. If so, the group has not settled
+ * (V-46).
+ */
 function areAsked({ queue, now }: World, resources: readonly Resource[]): boolean {
   const charts = new Set(resources.map(({ id }) => resourceChart(id)));
   for (const { at, to, event } of queue) {
@@ -38,7 +41,7 @@ function facts(world: World, chartId: string): GroupFacts & Record<string, unkno
   const group = rowOf(world, chartId);
   const resources = resourcesOf(world, group);
   const states = resources.map((resource) => resourceState(world, resource.id));
-  // The owner died and nobody knows yet: the move waits for the regroup, which takes the group over.
+  // If the owner's failure has not been detected yet, the move waits for the regroup to reassign the group.
   const deadUnnoticed = agreedMembers(world).includes(group.owner) && !isActive(world, group.owner);
   return {
     settled: !states.some((state) => state.endsWith('Pending')) && !areAsked(world, resources),
@@ -67,7 +70,10 @@ function offlineResources(tx: Tx, chartId: string, except: readonly ResourceId[]
   tx.ask(chartId, { type: 'RESOURCES' });
 }
 
-/** The threshold is used up: everything goes down but the culprit, which stays visible (P-7), and the quorum, without which there is no cluster (Q-46). */
+/**
+ * Takes the group offline after it exceeds its failover threshold. Skips failed resources, so that the
+ * failure stays visible (P-7), and the quorum resource, which the cluster needs (Q-46).
+ */
 function stopOthers(tx: Tx, chartId: string): void {
   const kept = resourcesOf(tx.world, rowOf(tx.world, chartId))
     .map(({ id }) => id)
@@ -84,7 +90,10 @@ function announceMove(tx: Tx, chartId: string, params: Readonly<Record<string, u
   else tx.emit('group.moving', group.id, data);
 }
 
-/** A resource used up its restarts: the group goes elsewhere, or stays where it is if there is no elsewhere (P-10, P-22). */
+/**
+ * Fails the group over after a resource exceeds its restart threshold. Does nothing if no node is eligible
+ * (P-10, P-22).
+ */
 function failOver(tx: Tx, chartId: string): void {
   const group = rowOf(tx.world, chartId);
   const target = pickTarget(tx, group, 'resourceFailure');
@@ -93,7 +102,10 @@ function failOver(tx: Tx, chartId: string): void {
   tx.ask(chartId, { type: 'MOVE', target, reason: 'failover' });
 }
 
-/** The target may have gone while the group was stopping: then another, or none, so that the group stays (P-20, P-22). */
+/**
+ * Transfers the group. If the target became unavailable while the group was stopping, selects another node or
+ * keeps the current owner (P-20, P-22).
+ */
 function transfer(tx: Tx, group: Group, wanted: NodeId): void {
   const there = availableTargets(tx.world, group).includes(wanted);
   const target = there ? wanted : pickTarget(tx, group, 'bestPossible');
@@ -104,14 +116,14 @@ function report(tx: Tx, chartId: string): void {
   const group = rowOf(tx.world, chartId);
   const data = { group: group.name, node: nameOf(tx.world, group.owner) };
   const state = groupState(tx.world, group);
-  if (resourcesOf(tx.world, group).length === 0) return; // nothing came or went (G-9)
+  if (resourcesOf(tx.world, group).length === 0) return; // G-9: an empty group has no state change to log
   if (state === 'Online') tx.emit('group.online', group.id, data);
   else if (state === 'Failed') tx.emit('group.failed', group.id, data, 'error');
   else if (state === 'Offline') tx.emit('group.offline', group.id, data);
   tx.ask(`clussvc:${group.owner}`, { type: 'GROUPS_CHANGED' });
 }
 
-/** A group's machine with its facts and effects. */
+/** The group state machine, with its guard inputs and side effects. */
 export const groupSpec: MachineSpec = {
   machine: groupMachine,
   facts,

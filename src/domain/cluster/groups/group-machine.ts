@@ -1,20 +1,19 @@
 import { assign, setup } from 'xstate';
 import type { NodeId } from '../../core/ids.ts';
 
-/** Facts about a group at the instant of an event. */
+/** Guard inputs for the group state machine, computed for each event. */
 export interface GroupFacts {
   /** No resource of the group is pending. */
   readonly settled: boolean;
   /** Every resource is offline or failed. */
   readonly allStopped: boolean;
-  /** Where a failed resource may take the group: a node, or null (P-13 to P-23, P-7). */
+  /** The failover threshold allows another failover (P-7). The target is chosen separately (P-13 to P-23). */
   readonly withinThreshold: boolean;
 }
 
-/** Why a group moves: decides the event that is logged. */
+/** The reason for a group move, which determines the event that is logged. */
 export type MoveReason = 'planned' | 'failover' | 'failback';
 
-/** Events of a group. */
 export type GroupEvent = { readonly facts: GroupFacts } & (
   | { type: 'ONLINE' | 'OFFLINE' | 'RESOURCES' | 'NO_TARGET' }
   | { type: 'MOVE'; target: NodeId; reason: MoveReason }
@@ -22,7 +21,10 @@ export type GroupEvent = { readonly facts: GroupFacts } & (
   | { type: 'TAKEN_OVER' | 'LOST' }
 );
 
-/** What a group is doing: the unit of failover (P-33, P-34). Its state for people is computed from its resources. */
+/**
+ * Tracks the operation in progress on a group (P-33, P-34). The group state that users see is derived from
+ * its resources instead.
+ */
 export const groupMachine = setup({
   types: { context: {} as { target: NodeId | null }, events: {} as GroupEvent },
   actions: {
@@ -46,7 +48,7 @@ export const groupMachine = setup({
   initial: 'idle',
   on: {
     TAKEN_OVER: { target: '.comingOnline', reenter: true, actions: assign({ target: null }) },
-    /** The last node is gone, and whatever was under way with it. */
+    /** No node can host the group, so any operation in progress is abandoned. */
     LOST: { target: '.idle', actions: assign({ target: null }) },
     FAILOVER: [{ guard: 'withinThreshold', actions: 'failOver' }, { target: '.givingUp' }],
     MOVE: {
@@ -82,7 +84,7 @@ export const groupMachine = setup({
         FAILOVER: {},
       },
     },
-    /** The threshold is used up: everything else is stopped and the group stays failed (P-7). */
+    /** The failover threshold was exceeded. The other resources stop, and the group remains failed (P-7). */
     givingUp: {
       entry: ['giveUp', 'stopOthers'],
       on: { RESOURCES: { guard: 'settled', target: 'idle', actions: 'report' }, FAILOVER: {} },

@@ -1,6 +1,6 @@
 import type { Group } from '../world.ts';
 
-/** When a new group fails over and back: the defaults of 2003 (P-1 to P-3). */
+/** The Windows Server 2003 failover and failback defaults (P-1 to P-3). */
 export const newGroupPolicy = {
   failoverThreshold: 10,
   failoverPeriodHours: 6,

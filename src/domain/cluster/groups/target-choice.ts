@@ -1,22 +1,22 @@
 import type { NodeId } from '../../core/ids.ts';
 
-/** Why a group needs another node. */
+/** The reason that a group needs a new owner. */
 export type TargetSituation = 'nodeFailure' | 'resourceFailure' | 'bestPossible';
 
-/** Everything that the choice of a target depends on. */
+/** The inputs for selecting a group's new owner. */
 export interface TargetQuestion {
   readonly situation: TargetSituation;
   readonly current: NodeId;
   readonly preferred: readonly NodeId[];
-  /** All nodes of the cluster in node-id order. */
+  /** All cluster nodes, ordered by node ID. */
   readonly nodes: readonly NodeId[];
-  /** Nodes that pass the filter P-20, the current one left out. */
+  /** The eligible nodes, excluding the current owner (P-20). */
   readonly available: readonly NodeId[];
   /** Nodes that host a group with a shared anti-affinity class (P-21). */
   readonly repelling: readonly NodeId[];
 }
 
-/** The answer: one node, or several among which chance decides, or none. */
+/** The selected node, a set of nodes to choose from at random, or no node. */
 export type TargetAnswer =
   | { readonly kind: 'node'; readonly node: NodeId }
   | { readonly kind: 'anyOf'; readonly nodes: readonly NodeId[] }
@@ -31,13 +31,16 @@ function nodeList(question: TargetQuestion): readonly NodeId[] {
   ];
 }
 
-/** The list from the place below `current`, wrapping round (P-14). */
+/** Returns the nodes after `current`, wrapping around to the start of the list (P-14). */
 function below(list: readonly NodeId[], current: NodeId): readonly NodeId[] {
   const place = list.indexOf(current);
   return place < 0 ? list : [...list.slice(place + 1), ...list.slice(0, place)];
 }
 
-/** Chooses where a group goes (P-13 to P-22). Pure: chance is left to the caller. */
+/**
+ * Applies the rules for selecting a group's new owner (P-13 to P-22). This function is pure, so the caller
+ * makes any random choice.
+ */
 export function chooseTarget(question: TargetQuestion): TargetAnswer {
   const { situation, preferred, available, repelling } = question;
   const free = available.filter((node) => !repelling.includes(node));

@@ -3,7 +3,10 @@ import type { World } from '../../core/world.ts';
 import { clockOffset, kerberosSkewMs } from '../../windows/clock.ts';
 import { servingMembers } from '../connectivity.ts';
 
-/** The clock of a computer is too far from that of a node that serves: each would turn the other's tickets down (F-31). */
+/**
+ * Whether the computer's clock differs so much from an operational member's that Kerberos authentication
+ * would fail (F-31).
+ */
 export function clockBarsJoin(world: World, id: NodeId): boolean {
   const own = world.entities.node[id];
   if (own === undefined) return false;

@@ -52,33 +52,38 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
   };
 }
 
-/** Once its cluster is gone nobody can tell an evicted node any more, and it gives up. */
+/**
+ * An evicted node's stale configuration counts only while the cluster exists. After that, it stops retrying.
+ */
 function hasConfiguration({ cluster }: World, node: ComputerNode | undefined): boolean {
   if (node === undefined) return false;
   const { clusterMember, lacksConfiguration = false, staleConfiguration } = node;
   return clusterMember ? !lacksConfiguration : staleConfiguration && cluster !== null;
 }
 
-/** There is one cluster only [SIM]: while others work that cannot be heard, a start without the quorum competes for it (Q-41, W-26). */
+/**
+ * Whether another node is active. Only one cluster is modeled [SIM], so a node started with `/fixquorum` must
+ * still arbitrate if unreachable nodes are running (Q-41, W-26).
+ */
 function othersWork(world: World, id: NodeId): boolean {
   return rows(world, 'node').some((other) => other.id !== id && isActive(world, other.id));
 }
 
-/** The directory turns the account down: another password, or one that has to be changed first (F-25, L-47). */
+/** Whether logon fails because the stored password is out of date or must be changed (F-25, L-47). */
 function logonRefused(world: World, node: ComputerNode): boolean {
   return node.servicePasswordStale || serviceAccount(world)?.mustChangePassword === true;
 }
 
 /**
- * What the account of the service has to be allowed to before it starts (F-26, L-47, L-48). That it may act as part of
- * the operating system is missed only by the names that come online.
+ * Lists the missing rights that prevent the service from starting (F-26, L-47, L-48). "Act as part of the
+ * operating system" is excluded, because only Network Name resources need it.
  */
 function rightsMissing(world: World, node: ComputerNode): readonly string[] {
   const rights = missingServiceRights(world, node).filter((right) => right !== 'actAsSystem');
   return serviceIsAdministrator(world, node) ? rights : ['administrator', ...rights];
 }
 
-/** With which rights the service runs is settled when it starts (F-26). */
+/** Records the service's rights at startup. Later changes require a restart (F-26). */
 function takeRights(tx: Tx, id: NodeId): void {
   const { actsAsSystem, ...node } = tx.get('node', id);
   const lacks = missingServiceRights(tx.world, node).includes('actAsSystem');
@@ -86,13 +91,18 @@ function takeRights(tx: Tx, id: NodeId): void {
   tx.put('node', id, lacks ? { ...node, actsAsSystem: false } : node);
 }
 
-/** The cluster runs without its quorum, so that a second node must not come in, or forced without this one (Q-39, Q-41). */
+/**
+ * Whether the cluster runs with `/fixquorum`, or with a forced quorum that excludes the node (Q-39, Q-41).
+ */
 function joinBarred(world: World, node: NodeId): boolean {
   const { startMode, forcedNodes } = world.cluster ?? { startMode: 'normal', forcedNodes: [] };
   return startMode === 'fixQuorum' || (startMode === 'forceQuorum' && !forcedNodes.includes(node));
 }
 
-/** What keeps a node from forming although it has won the quorum (Q-47, Q-48, Q-50), with the switches that help (Q-42, Q-43). */
+/**
+ * Returns the quorum problem that prevents forming the cluster (Q-47, Q-48, Q-50), unless a startup switch
+ * bypasses it (Q-42, Q-43).
+ */
 function quorumTrouble(world: World, mode: StartMode): 'full' | 'corrupt' | 'missing' | null {
   const log = world.cluster?.quorumLog;
   if (log === undefined || mode === 'fixQuorum' || quorumKind(world) !== 'disk') return null;
@@ -100,7 +110,7 @@ function quorumTrouble(world: World, mode: StartMode): 'full' | 'corrupt' | 'mis
   return log.state === 'good' || mode === 'noQuorumLogging' || mode === 'resetQuorumLog' ? null : log.state;
 }
 
-/** Says what is wrong with the quorum and lets it go. */
+/** Logs the quorum problem and releases the quorum. */
 function reportQuorumTrouble(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   const trouble = quorumTrouble(tx.world, tx.get('node', node).startMode);
@@ -111,7 +121,10 @@ function reportQuorumTrouble(tx: Tx, chartId: string): void {
   forgetSwitches(tx, node);
 }
 
-/** The nodes have other addresses now: the cluster forms, and its address fails until somebody sets it anew (I-3, I-4). */
+/**
+ * Whether the node has left an IP Address resource's subnet. The cluster still forms, but the resource fails
+ * until it is reconfigured (I-3, I-4).
+ */
 function lostItsSubnet(world: World, { resourceType, parameters }: Resource, node: NodeId): boolean {
   const network = world.entities.network[parameters.network ?? 'net:'];
   return (
@@ -119,7 +132,7 @@ function lostItsSubnet(world: World, { resourceType, parameters }: Resource, nod
   );
 }
 
-/** What keeps the cluster's own address and name from coming online on a node (N-25). */
+/** Lists the problems that prevent the cluster IP address and name from coming online on a node (N-25). */
 function coreTrouble(world: World, node: NodeId): readonly { resource: Resource; problem: string }[] {
   return coreResources(world).flatMap((resource) => {
     const problem = onlineProblem(world, resource, node);
@@ -127,7 +140,7 @@ function coreTrouble(world: World, node: NodeId): readonly { resource: Resource;
   });
 }
 
-/** Without its core resources the cluster does not form, and nothing in any group comes online (N-25). */
+/** Aborts forming the cluster because a core resource failed. No group comes online (N-25). */
 function coreUnusable(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   for (const { resource, problem } of coreTrouble(tx.world, node)) {
@@ -142,20 +155,20 @@ function coreUnusable(tx: Tx, chartId: string): void {
   couldNotStart(tx, chartId);
 }
 
-/** The member that it asked for admission does not know it any more: it takes the cluster off itself (N-28, N-32a). */
+/** Clears the node's stale configuration after a sponsor reports that it was evicted (N-28, N-32a). */
 function cleanUp(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   tx.patch('node', node, { staleConfiguration: false });
   tx.emit('node.cleanedUp', node, { node: nameOf(tx.world, node) }, 'warning');
 }
 
-/** Somebody else has formed the cluster in the meantime: there is one only [SIM] (Q-41, W-26). */
+/** Aborts because another node formed the cluster first. Only one cluster is modeled [SIM] (Q-41, W-26). */
 function tooLate(tx: Tx, chartId: string): void {
   if (quorumOwner(tx.world) === nodeOf(chartId)) tx.ask('quorum', { type: 'RELEASE' });
   couldNotStart(tx, chartId);
 }
 
-/** Switches hold for one start only. */
+/** Startup switches apply to a single start. */
 function forgetSwitches(tx: Tx, node: NodeId): void {
   if (tx.get('node', node).startMode !== 'normal') tx.patch('node', node, { startMode: 'normal' });
 }
@@ -190,7 +203,7 @@ function setMembers(tx: Tx, members: readonly NodeId[]): void {
   tx.ask('membership', { type: 'SET_MEMBERS', members });
 }
 
-/** Everything that ran on the node is gone. The others learn of it only by a regroup, if there are others. */
+/** Handles the loss of a node's resources. Any remaining members detect the loss later, through a regroup. */
 function loseNode(tx: Tx, node: NodeId): void {
   const nobodyLeft = servingMembers(tx.world).length === 0;
   for (const group of rows(tx.world, 'group').filter((row) => nobodyLeft || row.owner === node)) {
@@ -211,7 +224,7 @@ function join(tx: Tx, chartId: string): void {
   tx.ask('cluster', { type: 'NODE_UP', node });
 }
 
-/** The quorum resource is the first in the cluster to be online (Q-22, N-24 step 4). */
+/** The quorum resource comes online before any other resource (Q-22, N-24 step 4). */
 function mountQuorum(tx: Tx, node: NodeId): void {
   const resource = quorumResource(tx.world);
   if (resource === undefined || tx.get('group', resource.group).owner !== node) return;
@@ -238,7 +251,10 @@ function form(tx: Tx, chartId: string): void {
   tx.ask('cluster', { type: 'NODE_UP', node });
 }
 
-/** After a node has come up or was resumed: groups without an owner find one, and failback is considered (N-24 step 7, N-26 step 7, P-31). */
+/**
+ * Reassigns orphaned groups, starts the node's groups and schedules failback after a node comes up or resumes
+ * (N-24 step 7, N-26 step 7, P-31).
+ */
 export function nodeCameUp(tx: Tx, node: NodeId): void {
   if (withoutQuorum(tx.world)) {
     bringUpCoreOnly(tx, node);
@@ -252,7 +268,7 @@ export function nodeCameUp(tx: Tx, node: NodeId): void {
   evaluateFailback(tx, node);
 }
 
-/** What has failed waits for a person (R-50), with what needs it; the rest of its group comes online. */
+/** Starts a group's resources except failed ones and their dependents, which need an administrator (R-50). */
 function startBesideFailed(tx: Tx, group: Group): void {
   const blocked = ({ id, dependsOn }: Resource): boolean =>
     resourceState(tx.world, id) === 'Failed' || dependsOn.some((other) => blocked(tx.get('resource', other)));
@@ -266,7 +282,9 @@ function startBesideFailed(tx: Tx, group: Group): void {
       tx.ask(resourceChart(resource.id), { type: 'ONLINE' });
 }
 
-/** Without the quorum all groups are the one node's, and only the cluster's address and name come up (Q-41). */
+/**
+ * With `/fixquorum`, the node owns all groups, and only the cluster IP address and name come online (Q-41).
+ */
 function bringUpCoreOnly(tx: Tx, node: NodeId): void {
   for (const group of rows(tx.world, 'group'))
     if (group.owner !== node) tx.patch('group', group.id, { owner: node });
@@ -276,7 +294,7 @@ function bringUpCoreOnly(tx: Tx, node: NodeId): void {
 const ownedBy = (world: World, node: NodeId): readonly Group[] =>
   rows(world, 'group').filter((group) => group.owner === node);
 
-/** Moves groups to the best node each (N-20); what can go nowhere goes offline. */
+/** Moves each group to the best possible node (N-20), or takes it offline if there is none. */
 function moveAway(tx: Tx, groups: readonly Group[]): void {
   for (const group of groups) {
     const target = pickTarget(tx, group, 'bestPossible');
@@ -292,13 +310,16 @@ function moveReturnedGroupsAway(tx: Tx, chartId: string): void {
   moveAway(tx, returned);
 }
 
-/** Members that hear the node say goodbye. A computer that has just shut down was heard to the end. */
+/** Returns the members notified that the node is leaving. If it has just shut down, all are notified. */
 function listeners(world: World, node: NodeId): readonly NodeId[] {
   const heard = windowsAlive(world, node) ? partitionOf(world, node) : servingMembers(world);
   return heard.filter((other) => other !== node);
 }
 
-/** The orderly end (N-20): the others know at once. If they cannot hear it, a regroup has to tell them. */
+/**
+ * Leaves the cluster cleanly (N-20). Reachable members are notified immediately. If none is reachable, the
+ * others detect the departure through a regroup.
+ */
 function leave(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   const [heir] = listeners(tx.world, node);
@@ -324,7 +345,7 @@ function terminate(tx: Tx, chartId: string): void {
   die(tx, chartId);
 }
 
-/** The Cluster service's machine with its facts and effects. */
+/** The Cluster service state machine, with its guard inputs and side effects. */
 export const clusterServiceSpec: MachineSpec = {
   machine: clusterServiceMachine,
   facts,

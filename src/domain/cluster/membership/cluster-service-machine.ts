@@ -1,35 +1,38 @@
 import { setup } from 'xstate';
 
-/** Facts about a node's Cluster service at the instant of an event. */
+/** Guard inputs for the Cluster service state machine, computed for each event. */
 export interface ClusterServiceFacts {
   readonly computerRunning: boolean;
-  /** It has the configuration of a cluster, to which it may no longer belong. */
+  /** The node has a cluster configuration, which may be stale. */
   readonly hasConfiguration: boolean;
   readonly automatic: boolean;
-  /** An active member answers on a network enabled for internal communication (N-14). */
+  /** An active member responds on a network enabled for internal communication (N-14). */
   readonly sponsorFound: boolean;
   readonly pausedBefore: boolean;
-  /** It was evicted and does not know: it still has its old configuration (N-28, N-32a). */
+  /** The node was evicted without being notified and still has its old configuration (N-28, N-32a). */
   readonly staleConfiguration: boolean;
-  /** The service account's password is right and a domain controller answers (F-25, F-27). */
+  /**
+   * The service account has a valid password and its rights, and a domain controller responds (F-25, F-27).
+   */
   readonly logsOn: boolean;
-  /** Members answer, but the cluster takes nobody in: it runs without its quorum, or forced without this node (Q-39, Q-41). */
+  /**
+   * Joining is blocked by `/fixquorum`, a forced quorum that excludes this node (Q-39, Q-41), or clock skew.
+   */
   readonly joinBarred: boolean;
-  /** It was started so as to leave the quorum alone (Q-41). */
+  /** The service was started with `/fixquorum` and skips arbitration (Q-41). */
   readonly leavesQuorum: boolean;
-  /** Another node works that this one cannot hear, and one of the two does without the quorum that would decide between them. */
+  /** Another node is active, and arbitration cannot decide between the two because one uses `/fixquorum`. */
   readonly secondCluster: boolean;
-  /** The quorum is won but its log or its disk cannot be used (Q-47, Q-48, Q-50). */
+  /** The quorum log or quorum disk is unusable (Q-47, Q-48, Q-50). */
   readonly quorumUnusable: boolean;
-  /** The cluster's own address or name cannot come online here (N-25). */
+  /** The cluster IP address or name cannot come online on this node (N-25). */
   readonly coreUnusable: boolean;
-  /** No group is owned here any more with anything running in it. */
+  /** The node no longer owns any group with active resources. */
   readonly groupsGone: boolean;
 }
 
 type Facts = { readonly facts: ClusterServiceFacts };
 
-/** Events of a node's Cluster service. */
 export type ClusterServiceEvent = Facts &
   (
     | {
@@ -60,13 +63,16 @@ const leaving = {
   EVICTED: { target: 'stopped', actions: 'leave' },
 } as const;
 
-/** A node that nobody could tell of its eviction goes on trying until it hears a member. */
+/** A node that was not notified of its eviction keeps retrying until it reaches a member. */
 const evicted = [
   { guard: 'staleConfiguration', target: 'waitingForRestart' },
   { target: 'stopped' },
 ] as const;
 
-/** The Cluster service of one node (N-14 to N-25): join is always tried before form (N-17). */
+/**
+ * The state machine for a node's Cluster service (N-14 to N-25). It always tries to join a cluster before
+ * forming one (N-17).
+ */
 export const clusterServiceMachine = setup({
   types: { context: {} as Record<string, never>, events: {} as ClusterServiceEvent },
   actions: {
@@ -189,13 +195,16 @@ export const clusterServiceMachine = setup({
     },
     up: { on: { ...leaving, PAUSE: 'paused', HANG: 'hung' } },
     paused: { on: { ...leaving, RESUME: { target: 'up', actions: 'resume' }, HANG: 'hung' } },
-    /** The driver below still sends heartbeats, the service answers nobody, until the watchdog ends it (N-34, N-36). */
+    /**
+     * The service is unresponsive until the watchdog terminates it. The network driver still sends heartbeats
+     * (N-34, N-36).
+     */
     hung: {
       after: { serviceHangMs: { target: 'waitingForRestart', actions: ['watchdogExpired', 'die'] } },
       on: {
         RECOVER: [
           { guard: 'pausedBefore', target: 'paused' },
-          /** What came to it while it hung could not start. */
+          /** Starts any groups that moved to this node while the service was hung. */
           { target: 'up', actions: 'resume' },
         ],
         TERMINATE: leaving.TERMINATE,
@@ -208,7 +217,7 @@ export const clusterServiceMachine = setup({
       entry: 'moveGroupsAway',
       after: { serviceStopMs: { guard: 'groupsGone', target: 'stopped', actions: 'leave' } },
       on: {
-        /** Groups that come back, since the node they went to is gone, are sent away again. */
+        /** If a group returns because its target node failed, it is moved again. */
         GROUPS_CHANGED: [
           { guard: 'groupsGone', target: 'stopped', actions: 'leave' },
           { actions: 'moveReturnedGroupsAway' },

@@ -5,7 +5,7 @@ import type { World } from '../../core/world.ts';
 import { interfaceVerdict, networkState, servingMembers } from '../connectivity.ts';
 import { interfaceMachine } from './interface-machine.ts';
 
-/** The node and the network of an interface chart. */
+/** Extracts the node and network IDs from an interface's statechart ID. */
 export function partsOfInterface(chartId: string): { node: NodeId; network: NetworkId } {
   const [node = '', network = ''] = chartId.slice('interface:'.length).split('|');
   return { node: node as NodeId, network: network as NetworkId };
@@ -19,7 +19,7 @@ function names(world: World, chartId: string): { node: string; network: string }
   };
 }
 
-/** Each running member logs what it sees of the interface, besides the interface's own node when `others` is set. */
+/** Calls `emit` with each operational member's name. Skips the interface's node if `othersOnly` is set. */
 function onMembers(tx: Tx, chartId: string, others: boolean, emit: (on: string) => void): void {
   const { node } = partsOfInterface(chartId);
   for (const member of servingMembers(tx.world)) {
@@ -27,7 +27,7 @@ function onMembers(tx: Tx, chartId: string, others: boolean, emit: (on: string) 
   }
 }
 
-/** Says what has become of the whole network (V-36, V-37). */
+/** Logs an event if the whole network is down or partitioned (V-36, V-37). */
 function announceNetwork(tx: Tx, chartId: string): void {
   const { network } = partsOfInterface(chartId);
   const state = networkState(tx.world, network);
@@ -37,7 +37,7 @@ function announceNetwork(tx: Tx, chartId: string): void {
   onMembers(tx, chartId, false, (on) => tx.emit(type, network, { network: data.network, on }, 'error'));
 }
 
-/** An interface's machine with its facts and effects. */
+/** The network interface state machine, with its guard inputs and side effects. */
 export const interfaceSpec: MachineSpec = {
   machine: interfaceMachine,
   facts: (world, chartId) => {

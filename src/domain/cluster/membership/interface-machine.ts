@@ -1,19 +1,21 @@
 import { assign, setup } from 'xstate';
 
-/** What the cluster would say of an interface after its checks (W-12 to W-19). */
+/** The result of the cluster's checks on a network interface (W-12 to W-19). */
 export type InterfaceVerdict = 'unavailable' | 'up' | 'failed' | 'unreachable';
 
-/** Facts about an interface at the instant of an event. */
+/** Guard inputs for the interface state machine, computed for each event. */
 export interface InterfaceFacts {
   readonly verdict: InterfaceVerdict;
-  /** Its own link is dark: media sense tells at once, no heartbeat needs to be missed (W-20). */
+  /** The link is down. Media sense detects this immediately, before any heartbeat is missed (W-20). */
   readonly mediaLost: boolean;
 }
 
-/** Events of an interface. */
 export type InterfaceEvent = { readonly facts: InterfaceFacts; readonly type: 'CONNECTIVITY' };
 
-/** One node's interface on one cluster network: two missed heartbeats, then the echo test decides (W-5, W-17 to W-20). */
+/**
+ * The state machine for a node's interface on a cluster network. After two missed heartbeats, an ICMP echo
+ * test determines the state (W-5, W-17 to W-20).
+ */
 export const interfaceMachine = setup({
   types: { context: {} as { seen: string }, events: {} as InterfaceEvent },
   actions: {
@@ -58,7 +60,7 @@ export const interfaceMachine = setup({
         ],
       },
     },
-    /** Heartbeats are missing; nothing is said before two intervals. */
+    /** Heartbeats have stopped, but the loss is not reported until two intervals have passed. */
     checking: {
       after: {
         interfaceLostMs: [

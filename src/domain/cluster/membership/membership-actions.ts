@@ -28,21 +28,27 @@ function hasWorkingInterface(world: World, node: NodeId): boolean {
   });
 }
 
-/** The part that sees a majority of the shares; where two do, because a witness or a client network shows both the same shares, the one with the owner holds them (Q-4, Q-37, W-26). */
+/**
+ * Returns the partition that can reach a majority of the shares. A witness or client network can give two
+ * partitions a majority, in which case the quorum owner's partition wins (Q-4, Q-37, W-26).
+ */
 function majorityPart(world: World): readonly NodeId[] {
   const able = partitions(world).filter((part) => haveMajority(world, part));
   const owner = quorumOwner(world);
   return able.find((part) => owner !== null && part.includes(owner)) ?? able[0] ?? [];
 }
 
-/** With a majority node set each part counts the shares that it sees; all but one stop (Q-36, W-26). */
+/** In a majority node set, terminates the Cluster service outside the majority partition (Q-36, W-26). */
 function countShares(tx: Tx): void {
   const winners = majorityPart(tx.world);
   for (const node of servingMembers(tx.world))
     if (!winners.includes(node)) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
 }
 
-/** Each set of members that hears itself asks whether it may live: with the quorum device, or by winning it (Q-15, Q-17, Q-27, W-26). */
+/**
+ * Starts arbitration between partitions. A partition survives only if it holds or wins the quorum (Q-15,
+ * Q-17, Q-27, W-26).
+ */
 function arbitrateSplit(tx: Tx): void {
   const { world } = tx;
   if (quorumKind(world) === 'mns') {
@@ -58,14 +64,14 @@ function arbitrateSplit(tx: Tx): void {
   if (defending !== undefined && others.length > 0) {
     const deaf = defending.every((node) => !hasWorkingInterface(world, node));
     if (deaf && others.some((part) => part.some((node) => hasWorkingInterface(world, node)))) {
-      for (const node of defending) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' }); // Q-27: the owner without any network gives way
+      for (const node of defending) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' }); // Q-27: an owner with no network link yields
     }
   }
   for (const [challenger] of others)
     if (challenger !== undefined) tx.ask('quorum', { type: 'CHALLENGE', challenger });
 }
 
-/** The members that live on: those around the quorum device, or those with the majority (Q-4). */
+/** Returns the members of the partition that has the quorum device or the majority (Q-4). */
 function survivorsOf(world: World): readonly NodeId[] {
   if (quorumKind(world) === 'mns') return majorityPart(world);
   if (withoutQuorum(world)) return servingMembers(world);
@@ -73,7 +79,7 @@ function survivorsOf(world: World): readonly NodeId[] {
   return owner !== null && isActive(world, owner) ? partitionOf(world, owner) : [];
 }
 
-/** The set around the quorum device lives; the others are out of the membership (W-25, V-38). */
+/** Removes every node outside the surviving partition from the membership (W-25, V-38). */
 function removeLost(tx: Tx): void {
   const { world } = tx;
   const survivors = survivorsOf(world);
@@ -93,7 +99,7 @@ function removeLost(tx: Tx): void {
   tx.ask('membership', { type: 'SET_MEMBERS', members: survivors });
 }
 
-/** The membership's machine with its facts and effects. */
+/** The membership state machine, with its guard inputs and side effects. */
 export const membershipSpec: MachineSpec = {
   machine: membershipMachine,
   facts: (world) => ({

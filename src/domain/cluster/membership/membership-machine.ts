@@ -1,22 +1,24 @@
 import { assign, setup } from 'xstate';
 import type { NodeId } from '../../core/ids.ts';
 
-/** Facts about the members at the instant of an event. */
+/** Guard inputs for the membership state machine, computed for each event. */
 export interface MembershipFacts {
-  /** Some members do not hear each other on any network for internal communication, or are dead. */
+  /** Some members have failed or cannot exchange heartbeats over any internal network. */
   readonly split: boolean;
-  /** Whether a challenge for the quorum is under way. */
+  /** Whether quorum arbitration is in progress. */
   readonly quorumContested: boolean;
 }
 
-/** Events of the membership. */
 export type MembershipEvent = { readonly facts: MembershipFacts } & (
   | { type: 'CONNECTIVITY' | 'QUORUM_SETTLED' }
   | { type: 'SET_MEMBERS'; members: readonly NodeId[] }
   | { type: 'ADD_MEMBER' | 'REMOVE_MEMBER'; node: NodeId }
 );
 
-/** The agreed membership and its regroup (W-5, W-6, W-23, W-24). Members that died stay in the list until a regroup removes them. */
+/**
+ * Tracks the agreed membership and runs the regroup protocol (W-5, W-6, W-23, W-24). Failed members remain in
+ * the list until a regroup removes them.
+ */
 export const membershipMachine = setup({
   types: {
     context: {} as { members: readonly NodeId[]; split: boolean },

@@ -12,7 +12,7 @@ import { quorumKind } from './quorum-kind.ts';
 import { quorumMachine } from './quorum-machine.ts';
 import { haveMajority } from './quorum-votes.ts';
 
-/** Whether this node can have the quorum now: reserve its disk, or see a majority of shares (Q-4). */
+/** Whether the node can access the quorum disk or, in a majority node set, a majority of the shares (Q-4). */
 export function reachesQuorum(world: World, node: NodeId): boolean {
   const kind = quorumKind(world);
   if (kind === 'mns') return windowsAlive(world, node) && haveMajority(world, partAround(world, node));
@@ -21,7 +21,7 @@ export function reachesQuorum(world: World, node: NodeId): boolean {
   return disk !== undefined && windowsAlive(world, node) && hasStoragePath(world, node, disk);
 }
 
-/** A node that is no member yet speaks for itself alone. */
+/** Returns the node's partition. A node that has not joined yet is in a partition of its own. */
 function partAround(world: World, node: NodeId): readonly NodeId[] {
   return isActive(world, node) ? partitionOf(world, node) : [node];
 }
@@ -40,7 +40,10 @@ function challengerOf(world: World): NodeId | null {
   return (world.charts.quorum?.context.challenger ?? null) as NodeId | null;
 }
 
-/** The challenger has lost: a node that wanted to form stays down, a set of members stops (Q-17, N-18). */
+/**
+ * Rejects a challenge. A node that was trying to form the cluster stays down, and an active partition
+ * terminates (Q-17, N-18).
+ */
 function refuse(tx: Tx, _chartId: string, params: Readonly<Record<string, unknown>>): void {
   const challenger = params.challenger as NodeId;
   const owner = quorumOwner(tx.world);
@@ -68,13 +71,16 @@ function acquire(tx: Tx): void {
     tx.ask(`clussvc:${owner}`, { type: 'QUORUM_WON' });
 }
 
-/** A member that answers, or a node that wants to form; one whose service hangs arbitrates for nothing (N-34). */
+/**
+ * Whether the node is an active member or is trying to form the cluster. A hung service cannot arbitrate
+ * (N-34).
+ */
 function canArbitrate(world: World, node: NodeId): boolean {
   const path = chartPath(world, `clussvc:${node}`);
   return path === 'arbitrating' || (isActive(world, node) && path !== 'hung');
 }
 
-/** The quorum device's machine with its facts and effects. */
+/** The quorum state machine, with its guard inputs and side effects. */
 export const quorumSpec: MachineSpec = {
   machine: quorumMachine,
   facts: (world) => {

@@ -2,7 +2,7 @@ import type { World } from '../../core/world.ts';
 import { quorumResource } from '../members.ts';
 import type { Resource } from '../world.ts';
 
-/** Q-1 to Q-3. */
+/** The quorum model: shared disk, local quorum or majority node set (Q-1 to Q-3). */
 export type QuorumKind = 'disk' | 'local' | 'mns';
 
 const kinds: Readonly<Record<string, QuorumKind>> = {
@@ -11,18 +11,20 @@ const kinds: Readonly<Record<string, QuorumKind>> = {
   'Majority Node Set': 'mns',
 };
 
-/** The kind of quorum that a resource can be; null = its type cannot (R-56). */
+/** Returns the quorum model that a resource provides, or null if it is not quorum-capable (R-56). */
 export function kindOfQuorum(resource: Resource): QuorumKind | null {
   return kinds[resource.resourceType] ?? null;
 }
 
-/** The kind of the cluster's quorum; a single quorum device where nothing is known. */
+/** Returns the cluster's quorum model. Defaults to `disk` if there is no quorum resource. */
 export function quorumKind(world: World): QuorumKind {
   const resource = quorumResource(world);
   return resource === undefined ? 'disk' : (kindOfQuorum(resource) ?? 'disk');
 }
 
-/** The type of quorum resource that a wizard's choice means when it is not a disk's letter (Q-1, Q-3). */
+/**
+ * Returns the resource type for a quorum choice that needs no disk, or null for any other choice (Q-1, Q-3).
+ */
 export function quorumWithoutDisk(choice: string): 'Local Quorum' | 'Majority Node Set' | null {
   return choice === 'Local Quorum' || choice === 'Majority Node Set' ? choice : null;
 }

@@ -1,26 +1,28 @@
 import { assign, setup } from 'xstate';
 import type { NodeId } from '../../core/ids.ts';
 
-/** Facts about the quorum device at the instant of an event. */
+/** Guard inputs for the quorum state machine, computed for each event. */
 export interface QuorumFacts {
-  /** The owner's Cluster service runs and its path to the disk works: it renews its reservation every 3 s (Q-14). */
+  /**
+   * The owner's Cluster service is running and can reach the disk, so it renews its reservation every 3
+   * seconds (Q-14).
+   */
   readonly defended: boolean;
-  /** The challenger still runs and can reach the disk. */
+  /** The challenger is still running and can reach the disk. */
   readonly challengerAble: boolean;
 }
 
-/** Events of the quorum device. */
 export type QuorumEvent = { readonly facts: QuorumFacts } & (
   | { type: 'CHALLENGE'; challenger: NodeId }
   | { type: 'RELEASE' }
   | { type: 'HANDOVER'; owner: NodeId }
 );
 
-/** The challenger at the time of the transition: the context forgets it in the same step. */
+/** Captures the challenger as an action parameter, because the same transition clears it from the context. */
 const theChallenger = ({ context }: { context: { challenger: NodeId | null } }) => ({
   challenger: context.challenger,
 });
-/** Only one may challenge at a time; a later one is turned away (Q-17). */
+/** Rejects a challenge while another is in progress (Q-17). */
 const turnAway = {
   actions: {
     type: 'refuse',
@@ -28,7 +30,7 @@ const turnAway = {
   },
 } as const;
 
-/** The single quorum device: reservation, challenge and defence (Q-13 to Q-21). */
+/** The state machine for the quorum device's challenge/defense protocol (Q-13 to Q-21). */
 export const quorumMachine = setup({
   types: {
     context: {} as { owner: NodeId | null; challenger: NodeId | null },
@@ -52,7 +54,7 @@ export const quorumMachine = setup({
   context: ({ input }) => ({ owner: input?.owner ?? null, challenger: null }),
   initial: 'held',
   states: {
-    /** Reserved by `owner`; nobody else asks for it. */
+    /** The device is reserved by `owner`, and there is no challenger. */
     held: {
       on: {
         CHALLENGE: { target: 'contested', actions: assign({ challenger: ({ event }) => event.challenger }) },
@@ -60,7 +62,7 @@ export const quorumMachine = setup({
         HANDOVER: { actions: assign({ owner: ({ event }) => event.owner }) },
       },
     },
-    /** Nobody has it: the last node went in order. */
+    /** The device has no owner, for example because the last node shut down cleanly. */
     free: {
       on: {
         CHALLENGE: { target: 'mounting', actions: assign({ challenger: ({ event }) => event.challenger }) },

@@ -5,7 +5,7 @@ import { nicReachesDirectory, windowsAlive } from '../../windows/network.ts';
 import { reachOn } from '../connectivity.ts';
 import { members, quorumResource } from '../members.ts';
 
-/** The nodes whose shares count: all that are configured, or the list of a forced quorum (Q-31, Q-38). */
+/** Returns the voting nodes: all configured nodes, or those listed in a forced quorum (Q-31, Q-38). */
 function configured(world: World): readonly NodeId[] {
   const { startMode, forcedNodes } = world.cluster ?? { startMode: 'normal', forcedNodes: [] };
   const forced =
@@ -13,20 +13,27 @@ function configured(world: World): readonly NodeId[] {
   return forced && forcedNodes.length > 0 ? forcedNodes : members(world).map((node) => node.id);
 }
 
-/** Whether the node's share is seen from the other: Windows runs there, its Cluster service need not (Q-35). */
+/**
+ * Whether `from` can reach the share on node `of`. This requires Windows but not the Cluster service (Q-35).
+ */
 function seesShare(world: World, from: NodeId, of: NodeId): boolean {
   if (!windowsAlive(world, from) || !windowsAlive(world, of)) return false;
   return from === of || rows(world, 'network').some((network) => reachOn(world, from, of, network));
 }
 
-/** The witness stands with the domain controller; it counts for two nodes only (Q-37). */
+/**
+ * The file share witness is colocated with the domain controller. It votes only in two-node clusters (Q-37).
+ */
 function seesWitness(world: World, from: NodeId): boolean {
   const share = quorumResource(world)?.parameters.mnsFileShare;
   if (share === undefined || share === '') return false;
   return rows(world, 'nic').some((nic) => nic.node === from && nicReachesDirectory(world, nic));
 }
 
-/** Votes beyond the majority that these nodes together see; negative below it: floor(N/2) + 1 of the configured nodes are one (Q-31 to Q-33, Q-35, Q-37). */
+/**
+ * Returns how many votes the partition has beyond the required floor(N/2) + 1. The result is negative if it
+ * lacks a majority (Q-31 to Q-33, Q-35, Q-37).
+ */
 export function spareVotes(world: World, part: readonly NodeId[]): number {
   const nodes = configured(world);
   const resource = quorumResource(world);
@@ -36,7 +43,7 @@ export function spareVotes(world: World, part: readonly NodeId[]): number {
   return votes - Math.floor((nodes.length + (hasWitness ? 1 : 0)) / 2) - 1;
 }
 
-/** Whether these nodes together see a majority. */
+/** Whether the partition can reach a majority of the votes. */
 export function haveMajority(world: World, part: readonly NodeId[]): boolean {
   return spareVotes(world, part) >= 0;
 }

@@ -1,9 +1,9 @@
 import type { StartMode } from '../../windows/world.ts';
 
-/** What the switches behind `net start clussvc` ask for. */
+/** The parsed arguments to `net start clussvc`. */
 export interface StartSwitches {
   readonly mode: StartMode;
-  /** Names of the nodes of a forced quorum (Q-38). */
+  /** The node names passed to `/forcequorum` (Q-38). */
   readonly forcedNodes: readonly string[];
 }
 
@@ -19,7 +19,7 @@ const modes: Readonly<Record<string, StartMode>> = {
   fo: 'forceQuorum',
 };
 
-/** Switches that only make the service talk more (Q-45). */
+/** Switches that affect only logging and debugging (Q-45). */
 const diagnostics = [
   'debug',
   'debugresmon',
@@ -30,7 +30,7 @@ const diagnostics = [
   'loglevel',
 ];
 
-/** Reads the start parameters; null = a switch that the service does not know, or two that exclude each other. */
+/** Parses the startup switches. Returns null if a switch is unknown or two switches conflict. */
 export function parseStartSwitches(text: string): StartSwitches | null {
   const words = text
     .trim()

@@ -5,16 +5,16 @@ import type { Resource, ResourceParameters, ResourceTypeName } from '../world.ts
 import type { ResourceParameterFields } from './parameter-fields.ts';
 import { resourceTypeRules } from './resource-type-rules.ts';
 
-/** A resource, made or to be made: what it depends on and what it was told. */
+/** The type, dependencies and parameters of an existing or proposed resource. */
 export interface ResourceParts {
   readonly resourceType: ResourceTypeName;
   readonly dependsOn: readonly Resource[];
   readonly parameters: ResourceParameterFields | ResourceParameters;
-  /** It belongs to a virtual server of Exchange 2000. */
+  /** Whether the resource belongs to an Exchange 2000 virtual server. */
   readonly isOld?: boolean;
 }
 
-/** The first type that must be among the dependencies and is not (R-55). */
+/** Returns the first required dependency type that is missing (R-55). */
 export function missingDependency({
   resourceType,
   dependsOn,
@@ -24,7 +24,7 @@ export function missingDependency({
   return (isOld ? needsIn2000 : needs).find((type) => !dependsOn.some((row) => row.resourceType === type));
 }
 
-/** The first parameter without which a resource of the type cannot work, and that has no value. */
+/** Returns the first required parameter that has no value. */
 export function missingParameter({
   resourceType,
   parameters,
@@ -32,7 +32,10 @@ export function missingParameter({
   return resourceTypeRules[resourceType].parameters.find((key) => (parameters[key] ?? '') === '');
 }
 
-/** What a resource still lacks before it can come online; null = it is complete. cluster.exe makes it first and completes it later (C-4). */
+/**
+ * Returns the first missing dependency or parameter, or null if the resource is complete. cluster.exe can
+ * create incomplete resources (C-4).
+ */
 export function missingPart(parts: ResourceParts): Reason | null {
   const resourceType = missingDependency(parts);
   if (resourceType !== undefined) return { reason: 'resource.dependencyMissing', params: { resourceType } };
@@ -40,7 +43,7 @@ export function missingPart(parts: ResourceParts): Reason | null {
   return parameter === undefined ? null : { reason: 'parameter.missing', params: { parameter } };
 }
 
-/** The parts of a resource that exists. */
+/** Returns an existing resource's configuration, with its dependencies resolved. */
 export function partsOf(world: World, resource: Resource): ResourceParts {
   const { resourceType, dependsOn, parameters } = resource;
   return {

@@ -6,12 +6,15 @@ import type { Resource } from '../world.ts';
 
 const objectsOf = ({ directory }: World): readonly ComputerObject[] => directory.computerObjects ?? [];
 
-/** Whether the directory has a computer object for this name on the network (O-1, O-13). */
+/** Whether Active Directory has a computer object for this network name (O-1, O-13). */
 export function hasComputerObject(world: World, networkName: string): boolean {
   return objectsOf(world).some(({ name }) => sameName(name, networkName));
 }
 
-/** A Network Name has come online. With Kerberos it has a computer object then, made, renamed or taken over (O-1, O-13). */
+/**
+ * Creates, renames or takes over the computer object when a Kerberos-enabled Network Name resource comes
+ * online (O-1, O-13).
+ */
 export function keepComputerObject(tx: Tx, { id, parameters }: Resource): void {
   const { networkName: name, requireKerberos = false } = parameters;
   if (!requireKerberos || name === undefined) return;

@@ -12,14 +12,14 @@ interface Names {
 
 type Report = (tx: Tx, resource: Resource, names: Names) => void;
 
-/** A name's computer object is made when it first comes online. */
+/** Whether the resource has been online before. If so, its computer object has already been created. */
 function wasOnline({ world }: Tx, id: ResourceId): boolean {
   return world.events.some(
     (event) => event.type === 'resource.stateChanged' && event.subject === id && event.data.to === 'online',
   );
 }
 
-/** What Windows logs of a failure besides the failure itself, by its reason. */
+/** The additional events that Windows logs for each failure reason. */
 const reports: Readonly<Record<string, Report>> = {
   duplicateAddress: (tx, { id, parameters }, names) =>
     tx.emit('resource.duplicateAddress', id, { ...names, address: parameters.address ?? '' }, 'error'),
@@ -51,13 +51,16 @@ const reports: Readonly<Record<string, Report>> = {
   directoryUnreachable: (tx, { id }, names) => tx.emit('exchange.noDirectory', id, { ...names }, 'error'),
 };
 
-/** Failures of a share's start, of which it is logged that it could not be made (V-20). */
+/** Failure reasons that are logged as a failure to create the share (V-20). */
 const shareNotMade: readonly string[] = ['scripted', 'folderMissing', 'shareNameTaken'];
 
-/** Failures that its own health thread finds, not an attempt to start (E-40, E-45). */
+/** Failure reasons that the health thread detects while the resource is online (E-40, E-45). */
 const whileOnline: readonly string[] = ['sick', 'hung', 'crashed'];
 
-/** Logs a failure with what led to it (V-9, V-10, V-12, V-15 to V-20, V-25, V-28, V-44 to V-48, V-51, V-73, V-74, V-85). */
+/**
+ * Logs a resource failure and its cause (V-9, V-10, V-12, V-15 to V-20, V-25, V-28, V-44 to V-48, V-51, V-73,
+ * V-74, V-85).
+ */
 export function reportFailure(tx: Tx, resource: Resource, reason: string, names: Names): void {
   reports[reason]?.(tx, resource, names);
   if (resource.resourceType === 'File Share' && [...whileOnline, ...shareNotMade].includes(reason)) {

@@ -19,7 +19,7 @@ import { hasComputerObject } from './computer-objects.ts';
 import { programProblem } from './program-checks.ts';
 import { pollsOfType } from './resource-types.ts';
 
-/** Code of what is wrong with a resource on a node, or null. */
+/** A problem code, or null if the check passed. */
 type Problem = string | null;
 type Check = (world: World, resource: Resource, owner: NodeId) => Problem;
 
@@ -43,12 +43,12 @@ function addressProblem(world: World, resource: Resource, owner: NodeId): Proble
   return null;
 }
 
-/** Whether NetBIOS is off for all addresses that a name stands on. */
+/** Whether NetBIOS is disabled on every IP address that a network name depends on. */
 function withoutNetbios(world: World, addresses: Resource['dependsOn']): boolean {
   return addresses.every((id) => world.entities.resource[id]?.parameters.enableNetbios === false);
 }
 
-/** F-22, F-23, R-58. */
+/** Checks whether a Network Name resource can come online (F-22, F-23, R-58). */
 function nameProblem(world: World, { parameters, dependsOn }: Resource, owner: NodeId): Problem {
   if (world.entities.node[owner]?.actsAsSystem === false) return 'rightMissing'; // F-26
   const { networkName = '', requireDns = false, requireKerberos = false } = parameters;
@@ -72,14 +72,14 @@ function hasExchange(world: World, _resource: Resource, owner: NodeId): Problem 
   return world.entities.node[owner]?.exchange == null ? 'exchangeMissing' : null; // E-66
 }
 
-/** POP3 and IMAP4: Exchange, and a service that Windows may start (E-23). */
+/** POP3 and IMAP4 need the listener checks to pass and their Windows service to be enabled (E-23). */
 function protocolProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const node = world.entities.node[owner];
   const disabled = node !== undefined && isServiceDisabled(node, resource.resourceType);
   return listenerProblem(world, resource, owner) ?? (disabled ? 'serviceDisabled' : null);
 }
 
-/** SMTP and HTTP: Exchange, and an address that nobody else listens on (E-74). */
+/** SMTP and HTTP need Exchange to be installed and a binding that no other listener uses (E-74). */
 function listenerProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const conflict = bindingConflicts(world, resource, owner) ? 'bindingConflict' : null;
   return hasExchange(world, resource, owner) ?? conflict;
@@ -121,7 +121,7 @@ const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
   'Microsoft Exchange IMAP4 Server Instance': protocolProblem,
 };
 
-/** What would keep the resource from coming online on its owner now. */
+/** Returns the problem that would prevent the resource from coming online on `owner`, or null. */
 export function onlineProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const { behaviour } = resource;
   const name = world.entities.node[owner]?.name ?? '';
@@ -133,18 +133,21 @@ export function onlineProblem(world: World, resource: Resource, owner: NodeId): 
   return missing.reason === 'parameter.missing' ? 'parameterMissing' : 'dependencyMissing';
 }
 
-/** What the cluster will find wrong with an online resource, and at which instant. */
+/** A problem with an online resource and the time at which the cluster will detect it. */
 export interface Noticed {
   readonly problem: string;
   readonly noticedAt: SimTime;
 }
 
-/** Whether the type hands its failures to the monitor itself, so that LooksAlive is not called (R-36, E-40). */
+/**
+ * Whether the type signals failures to the Resource Monitor instead of being polled with LooksAlive (R-36,
+ * E-40).
+ */
 function signalsFailures({ resourceType }: Resource): boolean {
   return resourceType.startsWith('Microsoft ');
 }
 
-/** How often the resource is asked: its own values, else those of its type (R-33). */
+/** Returns the resource's polling intervals, defaulting to those of its type (R-33). */
 function pollsOf(world: World, { resourceType, looksAliveMs, isAliveMs }: Resource) {
   const ofType = pollsOfType(world, resourceType);
   return {
@@ -153,14 +156,20 @@ function pollsOf(world: World, { resourceType, looksAliveMs, isAliveMs }: Resour
   };
 }
 
-/** The instant of the next poll: polls begin with the resource's coming online. A fault that strikes at the instant of a poll is seen by it. */
+/**
+ * Returns the time of the next poll, counting from when the resource came online. A poll detects a fault that
+ * occurs at exactly the same time.
+ */
 function nextPoll(world: World, resource: Resource, everyMs: number): SimTime {
   const since =
     world.now - Number(world.charts[resourceChart(resource.id)]?.context.onlineSince ?? world.now);
   return after(world.now, ms(since === 0 ? everyMs : (everyMs - (since % everyMs)) % everyMs));
 }
 
-/** The instant at which a check of the resource finds its ailment out; null = nobody ever asks (R-46: 2003 waits for a hung one for ever). */
+/**
+ * Returns when a health check will detect the fault, or null if none ever will. Windows Server 2003 waits
+ * indefinitely for a hung resource (R-46).
+ */
 function ailmentNoticedAt(world: World, resource: Resource, ailment: Ailment): SimTime | null {
   const { timing } = world;
   const { looksAliveMs, isAliveMs } = pollsOf(world, resource);
@@ -174,18 +183,23 @@ function ailmentNoticedAt(world: World, resource: Resource, ailment: Ailment): S
   return ms(firstMiss + limit); // E-42
 }
 
-/** Whether checks could find anything at all: a healthy process gives no cause, and only these types look at their surroundings. */
+/**
+ * Whether a health check could fail. Without a process fault, only IP addresses and disks can fail, because
+ * their checks depend on external conditions.
+ */
 export function canBeFoundIll({ ailment, resourceType }: Resource): boolean {
   return ailment !== null || resourceType === 'IP Address' || resourceType === 'Physical Disk';
 }
 
-/** What the checks of an online resource will find, and when; null = healthy. */
+/**
+ * Returns the first problem that an online resource's health checks will detect, or null if there is none.
+ */
 export function healthProblem(world: World, resource: Resource, owner: NodeId): Noticed | null {
   if (!canBeFoundIll(resource)) return null;
   const { timing } = world;
   const { ailment } = resource;
   const found: Noticed[] = [];
-  // In its maintenance mode a disk is not asked (C-4); its reservation is no check of that kind and is still renewed.
+  // Maintenance mode suspends a disk's health checks (C-4), but its reservation is still renewed.
   if (ailment !== null && resource.maintenance !== true) {
     const noticedAt = ailmentNoticedAt(world, resource, ailment);
     if (noticedAt !== null) found.push({ problem: ailment.kind, noticedAt });
@@ -204,8 +218,8 @@ export function healthProblem(world: World, resource: Resource, owner: NodeId): 
 }
 
 /**
- * The address goes when its node has no adapter on its network any more (I-3), or when the cluster calls the interface Failed
- * (W-18, W-20); Unreachable does not take it along (W-19).
+ * An online IP address fails if its node no longer has an adapter on the network (I-3) or the interface is
+ * Failed (W-18, W-20). An Unreachable interface does not cause a failure (W-19).
  */
 function onlineAddressProblem(world: World, { parameters }: Resource, owner: NodeId): Problem {
   const { network, address = '' } = parameters;

@@ -3,10 +3,13 @@ import type { Disk } from '../../hardware/world.ts';
 import { diskResource } from '../../windows/storage.ts';
 import { resourceState } from '../states.ts';
 
-/** What keeps the cluster from offering the volume in its folder (L-15). */
+/** The reason that a volume mount point is not valid in the cluster (L-15). */
 export type MountProblem = 'hostNotClustered' | 'otherGroup' | 'noDependency' | 'hostOffline';
 
-/** L-15: host and mounted disk are disks of the cluster, in one group, and the mounted one depends on its host. Null = in order, or not mounted. */
+/**
+ * Checks that the host disk is an online cluster disk in the same group, and that the mounted disk depends on
+ * it (L-15). Returns null if the mount point is valid or there is none.
+ */
 export function mountProblem(world: World, disk: Disk): MountProblem | null {
   const mount = disk.volume?.mountedAt;
   const own = diskResource(world, disk.id);

@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import type { Group, Resource, ResourceTypeName } from '../world.ts';
 import type { ProgramParameters } from './program-parameters.ts';
 
-/** Type-specific parameters of a resource, by names. */
+/** Type-specific resource parameters as commands supply them, with names instead of IDs. */
 export interface ResourceParameterFields extends ProgramParameters {
   readonly address?: string;
   readonly mask?: string;
@@ -17,19 +17,19 @@ export interface ResourceParameterFields extends ProgramParameters {
   readonly administrativeGroup?: string;
   readonly routingGroup?: string;
   readonly dataDirectory?: string;
-  /** Majority Node Set: the file share witness, `\\\\server\\share` (Q-37). */
+  /** The file share witness for a majority node set, as `\\server\share` (Q-37). */
   readonly mnsFileShare?: string;
-  /** Exchange: how long it may answer nothing, in ms (E-42). */
+  /** How long an Exchange resource can be unresponsive before it fails (E-42). */
   readonly isAliveTimeoutMs?: number;
 }
 
-/** What is checked: the parameters of a resource of this type in this group, with what it depends on. */
+/** The parameters to validate, together with the resource's type, group and dependencies. */
 export interface ParameterQuestion {
   readonly resourceType: ResourceTypeName;
   readonly group: Group;
   readonly dependsOn: readonly Resource[];
   readonly parameters: ResourceParameterFields;
-  /** The resource itself when it exists already. */
+  /** The resource being edited, or null for a new resource. */
   readonly self: Resource | null;
 }
 

@@ -34,7 +34,7 @@ function addressChecks(world: World, { parameters, self }: ParameterQuestion): V
         network: network?.name ?? '',
       }), // W-1
     () => {
-      if (address === undefined || mask === undefined || network === undefined) return null; // still to come (C-4)
+      if (address === undefined || mask === undefined || network === undefined) return null; // can be set later (C-4)
       const { subnet } = network;
       const fits = sameSubnet(address, subnet, mask) && networkAddress(address, mask) === subnet;
       return refuseIf(!fits, 'address.wrongSubnet', { address, subnet });
@@ -48,7 +48,7 @@ function addressChecks(world: World, { parameters, self }: ParameterQuestion): V
 
 function nameChecks(world: World, { parameters, self }: ParameterQuestion): Verdict {
   const name = parameters.networkName;
-  if (name === undefined) return allowed; // still to come (C-4)
+  if (name === undefined) return allowed; // can be set later (C-4)
   const same = (other: string | undefined): boolean =>
     other !== undefined && other.toLowerCase() === name.toLowerCase();
   return judge([
@@ -69,7 +69,7 @@ function nameChecks(world: World, { parameters, self }: ParameterQuestion): Verd
 }
 
 function diskChecks(world: World, { parameters, self }: ParameterQuestion): Verdict {
-  if (parameters.disk === undefined) return allowed; // still to come (C-4)
+  if (parameters.disk === undefined) return allowed; // can be set later (C-4)
   const disk = diskAt(world, parameters.disk);
   return judge([
     () => refuseIf(disk === undefined, 'disk.unknown', { disk: parameters.disk ?? '' }),
@@ -95,7 +95,7 @@ function notOnline(
   );
 }
 
-/** The path reaches the disk through the folder in which it is mounted, not by its own letter. */
+/** Whether the path reaches the disk through a mount point instead of its drive letter. */
 const leadsThrough = (world: World, path: string, disk: Disk): boolean =>
   disk.volume?.mountedAt !== undefined && diskWithLetter(world, path.slice(0, 1))?.id !== disk.id;
 
@@ -155,13 +155,13 @@ const checks: { readonly [K in ResourceTypeName]?: Check } = {
   'Generic Script': programChecks,
 };
 
-/** Why these parameters cannot be, or nothing. */
+/** Returns a rejection if the parameters are invalid, or null otherwise. */
 export function parameterRefusal(world: World, question: ParameterQuestion): Refusal {
   const verdict = checks[question.resourceType]?.(world, question);
   return verdict === undefined || verdict.ok ? null : verdict;
 }
 
-/** The parameters as the world keeps them: names become ids. Only called after `parameterRefusal` found nothing. */
+/** Converts names to IDs for storage. The parameters must have passed `checkResourceParameters`. */
 export function storedParameters(world: World, fields: ResourceParameterFields): ResourceParameters {
   const { network, disk, ...rest } = fields;
   const networkRow = network === undefined ? undefined : networkNamed(world, network);

@@ -12,7 +12,7 @@ import { resourceTypeRules } from './resource-type-rules.ts';
 
 type PathParameter = 'sharePath' | 'currentDirectory' | 'scriptFilePath' | 'spoolDirectory';
 
-/** Which private property of a type is a path on the node that runs it. */
+/** For each resource type, the private property that contains a path on the owner node. */
 const pathOfType: { readonly [T in ResourceTypeName]?: PathParameter } = {
   'File Share': 'sharePath',
   'Generic Application': 'currentDirectory',
@@ -22,10 +22,11 @@ const pathOfType: { readonly [T in ResourceTypeName]?: PathParameter } = {
 
 const isFullPath = (path: string): boolean => /^[A-Za-z]:\\[^"*?<>|]*$/.test(path);
 
-/** The longest name of a share. */
 const LONGEST_SHARE = 80;
 
-/** What File Share, Print Spooler and the generic types are told; what is not given yet is still to come (C-4). */
+/**
+ * Validates File Share, Print Spooler and generic resource parameters. Omitted ones can be set later (C-4).
+ */
 export function programChecks(_: World, { resourceType, parameters }: ParameterQuestion): Verdict {
   const key = pathOfType[resourceType];
   const path = key === undefined ? '' : (parameters[key] ?? '');
@@ -47,14 +48,17 @@ export function programChecks(_: World, { resourceType, parameters }: ParameterQ
   ]);
 }
 
-/** Whether the path leads onto a volume that the node has: its own C:, or one that is mounted on it now (L-41, L-57). */
+/** Whether the path is on the node's C: drive or on a volume that it currently has mounted (L-41, L-57). */
 function leadsSomewhere(world: World, node: NodeId, path: string): boolean {
   if (sameName(path.slice(0, 1), 'C')) return true;
   const disk = diskOfPath(world, path);
   return disk !== undefined && diskHolders(world, disk.id).includes(node);
 }
 
-/** Another share of the same name that this node offers: the names of shares are the node's, not the network name's. */
+/**
+ * Whether the node already hosts a share with this name. Share names are scoped to the node, not to the
+ * network name.
+ */
 function sharesName(world: World, { id, parameters }: Resource, node: NodeId): boolean {
   const name = parameters.shareName;
   return rows(world, 'resource').some(
@@ -67,7 +71,7 @@ function sharesName(world: World, { id, parameters }: Resource, node: NodeId): b
   );
 }
 
-/** What keeps one of these types from coming online on the node: a folder that is not there, a share of that name. */
+/** Returns a problem code if a missing folder or duplicate share name prevents the resource from starting. */
 export function programProblem(world: World, resource: Resource, owner: NodeId): string | null {
   const key = pathOfType[resource.resourceType];
   const path = key === undefined ? '' : (resource.parameters[key] ?? '');

@@ -1,24 +1,24 @@
-/** Private properties of File Share, Print Spooler and the generic types; each belongs to one or two of them. */
+/** Private properties of the File Share, Print Spooler and generic resource types. */
 export interface ProgramParameters {
-  /** File Share: what clients call it, and the folder behind it. */
+  /** File Share: the share name and the shared folder. */
   readonly shareName?: string;
   readonly sharePath?: string;
-  /** File Share: the comment that clients see beside it. */
+  /** File Share: the comment that clients see. */
   readonly remark?: string;
-  /** File Share: how many users at a time; absent or null = as many as there are. */
+  /** File Share: the concurrent user limit. Absent or null means unlimited. */
   readonly maxUsers?: number | null;
-  /** Generic Application: what is started, and in which folder. */
+  /** Generic Application: the command to run and its working directory. */
   readonly commandLine?: string;
   readonly currentDirectory?: string;
   readonly interactWithDesktop?: boolean;
-  /** Generic Application and Generic Service: it is told the network name it depends on instead of the node's. */
+  /** Generic Application and Generic Service: use the Network Name dependency as the computer name. */
   readonly useNetworkName?: boolean;
-  /** Generic Service: its name among the services of Windows, and what it is started with. */
+  /** Generic Service: the Windows service name and its startup arguments. */
   readonly serviceName?: string;
   readonly startupParameters?: string;
-  /** Generic Script: the path of its file. */
+  /** Generic Script: the script file. */
   readonly scriptFilePath?: string;
-  /** Print Spooler: where jobs wait, and how long going offline waits for them. */
+  /** Print Spooler: the spool folder, and how long to wait for jobs to finish before going offline. */
   readonly spoolDirectory?: string;
   readonly jobCompletionTimeoutS?: number;
 }

@@ -17,7 +17,7 @@ function inOrder(values: readonly RegistryValue[]): readonly RegistryValue[] {
   return values.toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
 }
 
-/** The values of a key and of everything below it. */
+/** Returns the values in a key and all its subkeys. */
 function subtree(values: readonly RegistryValue[], root: string): readonly RegistryValue[] {
   return values.filter(({ key }) => isWithin(key, root));
 }
@@ -26,7 +26,7 @@ function sameValues(a: readonly RegistryValue[], b: readonly RegistryValue[]): b
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** Whether copies of keys can be written: the quorum is mounted and has room (Q-41, Q-50). */
+/** Whether the quorum disk is mounted and has free space for checkpoints (Q-41, Q-50). */
 function takesCopies(world: World): boolean {
   return !withoutQuorum(world) && world.cluster?.quorumLog.diskFull !== true;
 }
@@ -41,17 +41,17 @@ function putCopies(tx: Tx, copies: readonly CheckpointCopy[]): void {
   tx.patchCluster({ checkpointCopies: copies });
 }
 
-/** A key that is to go along with a resource. */
+/** A request to add a registry checkpoint to a resource. */
 export interface CheckpointQuestion {
-  /** Its name. */
+  /** The resource name. */
   readonly resource: string;
   readonly owner: ComputerNode;
   readonly key: string;
-  /** Keys that go along with it already. */
+  /** The resource's existing checkpoint keys. */
   readonly others: readonly string[];
 }
 
-/** Why the cluster would not keep this key with the resource, or nothing (R-59). */
+/** Returns a rejection if the key cannot be checkpointed, or null otherwise (R-59). */
 export function checkpointRefusal(world: World, question: CheckpointQuestion): Refusal {
   const { resource, owner, key, others } = question;
   const node = owner.name;
@@ -68,7 +68,7 @@ export function checkpointRefusal(world: World, question: CheckpointQuestion): R
   );
 }
 
-/** Keeps a key with a resource and saves it at once. Only called after `checkpointRefusal` found nothing. */
+/** Adds a checkpoint and saves it immediately. The key must have passed `validateRegistryCheckpoint`. */
 export function addCheckpoint(tx: Tx, id: ResourceId, key: string): void {
   const row = tx.get('resource', id);
   const spelled = must(registryKeySpelled(ownerOf(tx, row), key) ?? undefined);
@@ -77,7 +77,7 @@ export function addCheckpoint(tx: Tx, id: ResourceId, key: string): void {
   tx.emit('checkpoint.added', id, { resource: row.name, key: spelled });
 }
 
-/** Saves what the owner's registry holds below a checkpointed key to the quorum (R-59). */
+/** Copies a checkpointed key from the owner's registry to the quorum (R-59). */
 export function saveCheckpoint(tx: Tx, resource: Resource, key: string): void {
   if (!takesCopies(tx.world)) return;
   const node = ownerOf(tx, resource);
@@ -89,7 +89,7 @@ export function saveCheckpoint(tx: Tx, resource: Resource, key: string): void {
 const isCopyOf = (copy: CheckpointCopy, resource: ResourceId, key: string): boolean =>
   copy.resource === resource && sameName(copy.key, key);
 
-/** Forgets the copy of one key, or of all keys of a resource (R-27). */
+/** Deletes the saved copy of a key, or of all the resource's keys if `key` is null (R-27). */
 export function dropCheckpoints(tx: Tx, resource: Resource, key: string | null): void {
   const goes = (copy: CheckpointCopy): boolean =>
     copy.resource === resource.id && (key === null || sameName(copy.key, key));
@@ -101,7 +101,7 @@ export function dropCheckpoints(tx: Tx, resource: Resource, key: string | null):
     );
 }
 
-/** What happens to the files of the quorum happens to the copies as well (Q-47, Q-48) [SIM]. */
+/** Marks all checkpoints as lost or readable, to match the quorum files (Q-47, Q-48) [SIM]. */
 export function setCopiesLost(tx: Tx, lost: boolean): void {
   const copies = copiesIn(tx.world);
   if (copies.length > 0)
@@ -123,7 +123,7 @@ function replaceRegistry(tx: Tx, node: ComputerNode, values: readonly RegistryVa
   }
 }
 
-/** Sets one value of a computer's registry; names that are there keep their spelling. */
+/** Sets a registry value. An existing value keeps the case of its key and name. */
 export function setValue(tx: Tx, node: ComputerNode, value: RegistryValue): void {
   const before = registryOf(node);
   const there = before.find((one) => placeOf(one) === placeOf(value));
@@ -131,7 +131,10 @@ export function setValue(tx: Tx, node: ComputerNode, value: RegistryValue): void
   replaceRegistry(tx, node, inOrder([...before.filter((one) => one !== there), spelled]));
 }
 
-/** Before a resource starts, its keys on the owner become what was saved; what cannot be restored stays as it is there (R-59, V-8). */
+/**
+ * Restores a resource's saved keys on its owner before it starts. Keys that cannot be restored are left
+ * unchanged (R-59, V-8).
+ */
 export function restoreCheckpoints(tx: Tx, resource: Resource): void {
   for (const key of resource.checkpoints ?? []) {
     const node = ownerOf(tx, resource);

@@ -24,15 +24,18 @@ import { afterFailure } from './restart-policy.ts';
 function rowOf(world: World, chartId: string): { resource: Resource; group: Group } {
   const resource = world.entities.resource[resourceIn(chartId)];
   const group = resource === undefined ? undefined : world.entities.group[resource.group];
-  invariant(resource !== undefined && group !== undefined, `chart ${chartId} without its resource`);
+  invariant(resource !== undefined && group !== undefined, `chart ${chartId} has no resource`);
   return { resource, group };
 }
 
-/** Offline, or failed and done with stopping what depends on it. */
+/** Whether the resource is offline, or has failed and finished stopping its dependents. */
 const stopped = (world: World, id: ResourceId): boolean =>
   ['offline', 'failed.given'].includes(chartPath(world, resourceChart(id)));
 
-/** Only what is on its way up is worth waiting for: what goes down or has failed wants its dependents offline first (R-20). */
+/**
+ * Summarizes the dependency states. A stopping dependency counts as failed, because it waits for its
+ * dependents to go offline (R-20).
+ */
 function dependenciesOf(world: World, resource: Resource): ResourceFacts['dependencies'] {
   const states = resource.dependsOn.map((id) => resourceState(world, id));
   if (states.every((state) => state === 'Online')) return 'online';
@@ -53,12 +56,12 @@ function facts(world: World, chartId: string): ResourceFacts & Record<string, un
     healthProblem: ownerUp ? problemNow(world, resource, group) : null,
     afterFailure:
       world.charts[chartId]?.context.retried === true || groupLeaves(world, group.id)
-        ? 'stayFailed' // R-19: one last attempt; nothing is restarted in a group that is on its way
+        ? 'stayFailed' // R-19: no restart after the final retry, or while the group is stopping
         : afterFailure(world, resource, ownerAble && possibleOwnersOf(world, group).includes(group.owner)), // R-53
   };
 }
 
-/** What a check at this instant finds. */
+/** Returns the problem that a health check would detect now, or null. */
 function problemNow(world: World, resource: Resource, group: Group): string | null {
   const found = healthProblem(world, resource, group.owner);
   return found !== null && found.noticedAt <= world.now ? found.problem : null;
@@ -87,7 +90,7 @@ function names(tx: Tx, chartId: string): { resource: string; group: string; node
   };
 }
 
-/** Counts the failure and says so (R-30, V-25, V-16, V-73). */
+/** Records and logs a failure (R-30, V-25, V-16, V-73). */
 function fail(tx: Tx, chartId: string, params: Readonly<Record<string, unknown>>): void {
   const { resource } = rowOf(tx.world, chartId);
   const reason = String(params.reason);
@@ -98,7 +101,10 @@ function fail(tx: Tx, chartId: string, params: Readonly<Record<string, unknown>>
   reportFailure(tx, resource, reason, names(tx, chartId));
 }
 
-/** L-15: a disk that comes online without its host, or in another group, does not appear in its folder. A missing dependency shows when its host is late. */
+/**
+ * Logs an invalid mount point when its disk comes online (L-15). A missing dependency causes an error only if
+ * the host disk is not online yet.
+ */
 function reportMountPoint(tx: Tx, chartId: string, { id, parameters }: Resource): void {
   const disk = parameters.disk === undefined ? undefined : tx.world.entities.disk[parameters.disk];
   const problem = disk === undefined ? null : mountProblem(tx.world, disk);
@@ -107,7 +113,7 @@ function reportMountPoint(tx: Tx, chartId: string, { id, parameters }: Resource)
   tx.emit('resource.mountPointInvalid', id, { ...names(tx, chartId), path }, 'error');
 }
 
-/** Dependents that shall be online come back with what they depend on (R-22). */
+/** Applies the effects of coming online, and starts any dependents that should be online (R-22). */
 function cameOnline(tx: Tx, chartId: string): void {
   const { resource, group } = rowOf(tx.world, chartId);
   mountStorageGroups(tx, resource, group);
@@ -120,7 +126,7 @@ function cameOnline(tx: Tx, chartId: string): void {
   if (resource.resourceType === 'Network Name' && tx.world.surroundings.dnsDown)
     // F-23
     tx.emit('resource.dnsNotRegistered', resource.id, { ...names(tx, chartId), required: false }, 'warning');
-  const core = withoutQuorum(tx.world); // Q-41: nothing else comes up by itself
+  const core = withoutQuorum(tx.world); // Q-41: only core resources start automatically
   for (const other of dependentsOf(tx.world, resourceIn(chartId))) {
     if (core && !isCoreResource(tx.world, other)) continue;
     if (shallBeOnline(tx.world, other) && resourceState(tx.world, other.id) === 'Offline')
@@ -143,7 +149,7 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
   }
   if (stateFrom === stateTo && to !== 'failed.given') return;
   if (resource.ailment !== null && (stateTo === 'offline' || stateTo === 'failed'))
-    tx.patch('resource', resource.id, { ailment: null }); // its process is gone
+    tx.patch('resource', resource.id, { ailment: null }); // the faulty process has exited
   if (resource.maintenance === true && stateTo !== 'online')
     tx.patch('resource', resource.id, { maintenance: false }); // C-4
   if (from !== '' && stateFrom !== stateTo) {
@@ -166,7 +172,7 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
   if (groupBusy(tx.world, group.id)) tx.ask(`group:${group.id}`, { type: 'RESOURCES' });
 }
 
-/** A resource's machine with its facts and effects. */
+/** The resource state machine, with its guard inputs and side effects. */
 export const resourceSpec: MachineSpec = {
   machine: resourceMachine,
   facts,

@@ -7,14 +7,14 @@ import { resourceChart } from '../states.ts';
 import type { ResourceParameters, ResourceTypeName } from '../world.ts';
 import { resourceSpec } from './resource-actions.ts';
 
-/** What a new resource is told; the rest has the defaults of 2003. */
+/** The settings for a new resource. All others use the Windows Server 2003 defaults. */
 export interface NewResource {
   readonly name: string;
   readonly description?: string;
   readonly resourceType: ResourceTypeName;
   readonly group: GroupId;
   readonly dependsOn: readonly ResourceId[];
-  /** Empty = all nodes. */
+  /** An empty list means all nodes. */
   readonly possibleOwners?: readonly NodeId[];
   readonly separateMonitor?: boolean;
   readonly parameters: ResourceParameters;

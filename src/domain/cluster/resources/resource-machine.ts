@@ -1,25 +1,24 @@
 import { assign, setup } from 'xstate';
 import type { SimTime } from '#kernel';
 
-/** Facts about a resource and its surroundings at the instant of an event. */
+/** Guard inputs for the resource state machine, computed for each event. */
 export interface ResourceFacts {
   readonly now: SimTime;
-  /** Its group's owner may bring resources online: Up, not Paused (N-3, N-8). */
+  /** The owner node is up and not paused, so it can bring resources online (N-3, N-8). */
   readonly ownerAble: boolean;
-  /** Besides, its group is not on its way down or away. */
+  /** The owner is up and is a possible owner, and the group is not stopping or moving. */
   readonly mayStart: boolean;
   readonly dependencies: 'online' | 'pending' | 'failed';
   /** All resources that depend on it are offline or failed. */
   readonly dependentsOffline: boolean;
-  /** Code of what keeps it from coming online, or null. */
+  /** The code of the problem that prevents it from coming online, or null. */
   readonly onlineProblem: string | null;
-  /** Code of what its next check will find, or null. */
+  /** The code of the problem that a health check would detect now, or null. */
   readonly healthProblem: string | null;
-  /** What the restart policy says after this failure (R-30, R-39 to R-49). */
+  /** The restart policy's response to this failure (R-30, R-39 to R-49). */
   readonly afterFailure: 'restart' | 'moveGroup' | 'stayFailed';
 }
 
-/** Events of a resource. */
 export type ResourceEvent = { readonly facts: ResourceFacts } & (
   | { type: 'ONLINE' | 'OFFLINE' | 'LOST' | 'DEPENDENCIES' | 'DEPENDENTS' | 'HEALTH_CHECK' | 'MOUNTED' }
   | { type: 'FAIL'; reason: string }
@@ -30,14 +29,14 @@ const failHere = {
   actions: { type: 'fail', params: ({ event }: { event: { reason: string } }) => ({ reason: event.reason }) },
 } as const;
 
-/** The life cycle of a resource (R-10 to R-19). Failed and waiting dependents follow R-20 to R-26. */
+/** The resource life cycle (R-10 to R-19), including dependency ordering (R-20 to R-26). */
 export const resourceMachine = setup({
   types: {
-    /** `unclean`: it went away without an orderly stop, so that a store must replay its logs (E-48). */
+    /** `unclean` means that the resource did not stop cleanly, so a store must replay its logs (E-48). */
     context: {} as {
       onlineSince: SimTime | null;
       unclean: boolean;
-      /** It has had its attempt after RetryPeriodOnFailure, the last there is (R-19). */
+      /** Whether the single retry after RetryPeriodOnFailure has been used (R-19). */
       retried: boolean;
     },
     events: {} as ResourceEvent,
@@ -141,7 +140,7 @@ export const resourceMachine = setup({
         stopping: {
           after: {
             offlineMs: { target: '#resource.offline', actions: assign({ onlineSince: null }) },
-            /** It does not answer: it is terminated (R-15). */
+            /** A resource that does not stop in time is terminated (R-15). */
             stopTimeoutMs: {
               target: '#resource.offline',
               actions: ['timeOut', assign({ onlineSince: null, unclean: true })],
@@ -164,7 +163,10 @@ export const resourceMachine = setup({
             ],
           },
         },
-        /** Nothing more happens by itself on 2003 (R-50), unless a retry was asked for (R-19, R-42). */
+        /**
+         * The cluster has given up. The resource stays failed (R-50) unless a retry is configured (R-19,
+         * R-42).
+         */
         given: {
           after: {
             retryMs: {

@@ -6,19 +6,19 @@ import type { Resource } from '../world.ts';
 import { dropCheckpoints } from './registry-checkpoints.ts';
 import { dependentsOf } from './resources.ts';
 
-/** The resource and everything that depends on it, what depends first. */
+/** Returns all direct and indirect dependents, followed by the resource itself. */
 export function withDependents(world: World, resource: Resource): readonly Resource[] {
   return [...dependentsOf(world, resource.id).flatMap((other) => withDependents(world, other)), resource];
 }
 
-/** The first of them that is not at rest, so that none can be removed. */
+/** Finds an online or pending resource among this one and its dependents, which blocks deletion. */
 export function firstNotOffline(world: World, resource: Resource): Resource | undefined {
   return withDependents(world, resource).find(
     (row) => !['Offline', 'Failed'].includes(resourceState(world, row.id)),
   );
 }
 
-/** Takes the resource and everything that depends on it out of the cluster. */
+/** Deletes the resource and all its dependents. */
 export function removeWithDependents(tx: Tx, resource: Resource): void {
   for (const row of withDependents(tx.world, resource)) removeOne(tx, row);
 }

@@ -3,7 +3,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { Resource } from '../world.ts';
 import { isStore } from './resource-types.ts';
 
-/** A stream of the resource's own: what is done to one resource leaves the times of the others as they were. */
+/** Each resource has its own random stream, so operating on one does not change the timing of others. */
 const streamOf = (what: string, { resourceType, serial }: Resource): string =>
   `${what}:${resourceType}#${serial}`;
 
@@ -13,7 +13,10 @@ function drawTime(tx: Tx, resource: Resource, table: 'onlineMs' | 'offlineMs'): 
   return tx.draw(streamOf(table, resource), range);
 }
 
-/** Ms until the resource reports that it is online; null = it never does. A store that was not stopped in order replays its logs first (E-48, E-49). */
+/**
+ * Returns the startup time in milliseconds, or null if the resource never reports online. Includes log replay
+ * for a store that did not stop cleanly (E-48, E-49).
+ */
 export function onlineTime(tx: Tx, resource: Resource, unclean: boolean): number | null {
   const { behaviour, replayMs } = resource;
   if (behaviour?.online === 'silent') return null;
@@ -24,27 +27,30 @@ export function onlineTime(tx: Tx, resource: Resource, unclean: boolean): number
     : base;
 }
 
-/** Ms until the resource has stopped in order; null = it never answers. */
+/** Returns the time for a clean stop in milliseconds, or null if the resource never responds. */
 export function offlineTime(tx: Tx, resource: Resource): number | null {
   const { behaviour, ailment } = resource;
   if (behaviour?.offline === 'silent' || ailment?.kind === 'hung') return null;
   return behaviour?.offlineAfterMs ?? drawTime(tx, resource, 'offlineMs');
 }
 
-/** A pending timeout limits the gap between reports, not the whole time: who keeps reporting may stay pending (R-47). */
+/**
+ * The pending timeout limits the gap between status reports, so a resource that keeps reporting can stay
+ * pending indefinitely (R-47).
+ */
 function keepsReporting({ behaviour, pendingTimeoutMs }: Resource): boolean {
   const reports = behaviour?.reportsEveryMs;
   return reports !== undefined && reports <= pendingTimeoutMs;
 }
 
-/** Ms after which a resource on its way online is given up; null = never: the store may take its time (E-47). */
+/** Returns the startup timeout, or null if there is none. The Information Store never times out (E-47). */
 export function onlineLimit(resource: Resource): number | null {
   const unlimited =
     isStore(resource) || (keepsReporting(resource) && resource.behaviour?.online !== 'silent');
   return unlimited ? null : resource.pendingTimeoutMs;
 }
 
-/** Ms after which a resource that stops is terminated (R-15); null = never. */
+/** Returns the time after which a stopping resource is terminated (R-15), or null if there is no limit. */
 export function offlineLimit(resource: Resource): number | null {
   const answers = resource.behaviour?.offline !== 'silent' && resource.ailment?.kind !== 'hung';
   return answers && keepsReporting(resource) ? null : resource.pendingTimeoutMs;

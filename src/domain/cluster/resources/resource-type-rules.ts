@@ -1,17 +1,17 @@
 import type { ResourceTypeName } from '../world.ts';
 import type { ResourceParameterFields } from './parameter-fields.ts';
 
-/** What a resource type demands (R-55, E-8 to E-17). */
+/** A resource type's requirements (R-55, E-8 to E-17). */
 export interface ResourceTypeRule {
-  /** Types of which at least one must be among the dependencies. */
+  /** The resource must depend on at least one resource of each of these types. */
   readonly needs: readonly ResourceTypeName[];
-  /** The same in a virtual server of Exchange 2000, where it differs (Z-7). */
+  /** Overrides `needs` in an Exchange 2000 virtual server (Z-7). */
   readonly needsIn2000?: readonly ResourceTypeName[];
-  /** Parameters that must be given. */
+  /** The required parameters. */
   readonly parameters: readonly (keyof ResourceParameterFields)[];
-  /** At most one in the cluster (R-57, E-13). */
+  /** Whether a cluster can have only one resource of this type (R-57, E-13). */
   readonly single: boolean;
-  /** Made only by the System Attendant, never by hand (E-12 to E-17). */
+  /** Whether it is created with the System Attendant and cannot be created manually (E-12 to E-17). */
   readonly automatic: boolean;
 }
 
@@ -30,7 +30,7 @@ const byHand = (
   parameters: ResourceTypeRule['parameters'] = [],
 ): ResourceTypeRule => ({ needs, parameters, single: false, automatic: false });
 
-/** The rules of the types that this build knows. */
+/** The requirements for each built-in resource type. */
 export const resourceTypeRules: Readonly<Record<ResourceTypeName, ResourceTypeRule>> = {
   'IP Address': byHand([], ['address', 'mask', 'network']),
   'Network Name': byHand(['IP Address'], ['networkName']),
@@ -60,5 +60,5 @@ export const resourceTypeRules: Readonly<Record<ResourceTypeName, ResourceTypeRu
   'Microsoft Exchange IMAP4 Server Instance': { ...byHand([attendant]), ...underStore }, // E-19
 };
 
-/** The types that this build knows, spelt as the product spells them. */
+/** The built-in resource type names, spelled as in Cluster Administrator. */
 export const resourceTypeNames: readonly string[] = Object.keys(resourceTypeRules);

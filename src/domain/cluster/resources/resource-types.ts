@@ -4,23 +4,23 @@ import { members } from '../members.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
 import { resourceTypeNames, resourceTypeRules } from './resource-type-rules.ts';
 
-/** A resource type as the cluster database has it (C-5). */
+/** A resource type that is registered in the cluster database (C-5). */
 export interface KnownResourceType {
   readonly name: string;
-  /** The library that runs resources of the type. */
+  /** The resource DLL that implements the type. */
   readonly dll: string;
   readonly description: string;
   /** */
   readonly looksAliveMs: number;
   /** */
   readonly isAliveMs: number;
-  /** Whether it came with Windows or Exchange; others were named by a person. */
+  /** True for Windows and Exchange types, and false for types that an administrator registered. */
   readonly isBuiltIn: boolean;
-  /** Names of the nodes that have the library: those of Exchange only where Setup has run. */
+  /** The names of the nodes that have the DLL. Exchange DLLs exist only where Exchange is installed. */
   readonly nodes: readonly string[];
 }
 
-/** How often resources of the type are asked that have no value of their own, in ms. */
+/** Returns a resource type's default polling intervals. */
 export function pollsOfType(
   { cluster, timing }: World,
   type: string,
@@ -32,7 +32,7 @@ export function pollsOfType(
   };
 }
 
-/** Types that the cluster knows: those of Windows, those that Exchange Setup registered on a node, then those that a person named. */
+/** Lists the registered types: Windows types, Exchange types if any node has Exchange, then custom types. */
 export function resourceTypesOf(world: World): readonly KnownResourceType[] {
   const hasExchange = members(world).some(({ exchange }) => exchange !== null);
   const builtIn = resourceTypeNames.filter((name) => hasExchange || !isOfExchange(name));
@@ -40,18 +40,18 @@ export function resourceTypesOf(world: World): readonly KnownResourceType[] {
   return [...builtIn, ...named.map(([name]) => name)].map((name) => knownType(world, name));
 }
 
-/** The type with this name, whatever its case. */
+/** Finds a resource type by name, ignoring case. */
 export function resourceTypeNamed(world: World, name: string): KnownResourceType | undefined {
   return resourceTypesOf(world).find((type) => sameName(type.name, name));
 }
 
-/** Whether the one resource of this type that a cluster may have is there (R-57, E-13). */
+/** Whether the type is limited to one resource per cluster and that resource exists (R-57, E-13). */
 export function isOnlyOneThere(world: World, resourceType: ResourceTypeName): boolean {
   const isThere = rows(world, 'resource').some((row) => row.resourceType === resourceType);
   return resourceTypeRules[resourceType].single && isThere;
 }
 
-/** Whether a person may make a resource of this type now; whatever else it needs. */
+/** Whether an administrator can create a resource of this type. Does not check dependencies or parameters. */
 export function mayBeMade(world: World, resourceType: ResourceTypeName): boolean {
   return !resourceTypeRules[resourceType].automatic && !isOnlyOneThere(world, resourceType);
 }
@@ -79,21 +79,19 @@ function builtInDll(name: string): string {
   return isOfExchange(name) ? 'exres.dll' : 'clusres.dll';
 }
 
-/** The type of the System Attendant's resource. */
 export const attendantType = 'Microsoft Exchange System Attendant';
 
-/** The type of the Message Transfer Agent's resource. */
 export const mtaType = 'Microsoft Exchange Message Transfer Agent';
 
-/** Whether it is a System Attendant, with which a virtual server stands and falls (E-11, E-22). */
+/**
+ * Whether this is a System Attendant, on which the other Exchange resources in an EVS depend (E-11, E-22).
+ */
 export function isAttendant({ resourceType }: Resource): boolean {
   return resourceType === attendantType;
 }
 
-/** The type of the Information Store's resource. */
 export const storeType = 'Microsoft Exchange Information Store';
 
-/** Whether it is an Information Store. */
 export function isStore({ resourceType }: Resource): boolean {
   return resourceType === storeType;
 }

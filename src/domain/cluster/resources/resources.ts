@@ -14,7 +14,7 @@ const byGroup = keptWith((table: Entities['resource']): ReadonlyMap<string, read
   return found;
 });
 
-/** Resources of a group in the order in which they were made. */
+/** Returns a group's resources in creation order. */
 export function resourcesOf(world: World, group: Group): readonly Resource[] {
   return byGroup(world.entities.resource).get(group.id) ?? [];
 }
@@ -26,12 +26,12 @@ const byDependency = keptWith((table: Entities['resource']): ReadonlyMap<string,
   return found;
 });
 
-/** Resources that depend on this one directly, in the order in which they were made. */
+/** Returns a resource's direct dependents in creation order. */
 export function dependentsOf(world: World, id: ResourceId): readonly Resource[] {
   return byDependency(world.entities.resource).get(id) ?? [];
 }
 
-/** Nodes that may own every resource of the group: the intersection of the possible owners. */
+/** Returns the nodes that are possible owners of every resource in the group. */
 export function possibleOwnersOf(world: World, group: Group): readonly NodeId[] {
   const resources = resourcesOf(world, group);
   return members(world)
