@@ -5,11 +5,11 @@ import { isRunning } from '../windows/computers.ts';
 import { nlbLive } from './hosts.ts';
 import type { NlbCluster, NlbHost, NlbHostPort, NlbHostState } from './world.ts';
 
-/** Five heartbeats of a second each fail to come before a host is given up (B-3, B-4). */
+/** A host is considered failed after it misses five heartbeats, sent one second apart (B-3, B-4). */
 const missedMs = 5_000;
-/** How long the hosts take to agree (B-10) [GK]. */
+/** The duration of convergence (B-10) [GK]. */
 const convergenceMs = 5_000;
-/** How long connections that exist go on when a host drains [SIM]. */
+/** How long existing connections stay open on a draining host [SIM]. */
 const drainMs = 60_000;
 
 const same = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
@@ -19,7 +19,7 @@ function change(tx: Tx, fields: Partial<NlbCluster>): void {
   if (tx.world.nlb !== undefined) tx.setNlb({ ...tx.world.nlb, ...fields });
 }
 
-/** Begins to agree anew: who is new takes no share yet, who remains keeps its connections (B-8). */
+/** Starts convergence. Existing hosts keep their connections, and new hosts get no traffic yet (B-8). */
 export function converge(tx: Tx): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
@@ -29,17 +29,17 @@ export function converge(tx: Tx): void {
   tx.schedule('nlb', { type: 'CONVERGED' }, convergenceMs, 'nlb');
 }
 
-/** What a host does when Windows starts on it (B-19). */
+/** Returns the state that a host enters when Windows starts (B-19). */
 function stateAtStart({ retainSuspended, state, initialState }: NlbHost): NlbHostState {
   return retainSuspended === true && state === 'suspended' ? 'suspended' : initialState;
 }
 
-/** Whether a host that takes part has port rules of its own: then nothing can be agreed on (B-9). */
+/** Whether an active host's port rules differ from the cluster's, which prevents convergence (B-9). */
 function isMismatched(nlb: NlbCluster, live: readonly NodeId[]): boolean {
   return nlb.hosts.some(({ node, rules }) => rules !== undefined && live.includes(node));
 }
 
-/** Notes hosts whose Windows stopped, and lets those come in that are back, as their initial state says (B-19). */
+/** Marks hosts on which Windows has stopped, and applies the initial state to restarted hosts (B-19). */
 function settleHosts(tx: Tx, nlb: NlbCluster): void {
   const hosts = nlb.hosts.map((host) => {
     const runs = isRunning(tx.world, host.node);
@@ -49,7 +49,10 @@ function settleHosts(tx: Tx, nlb: NlbCluster): void {
   if (hosts.some((host, index) => host !== nlb.hosts[index])) change(tx, { hosts });
 }
 
-/** Notices hosts that came, left or fell silent. Orders are known at once, silence after five heartbeats. */
+/**
+ * Detects NLB membership changes. Administrative changes start convergence immediately. An unreachable host
+ * is detected only after five missed heartbeats.
+ */
 export function settleNlb(tx: Tx): void {
   if (tx.world.nlb === undefined) return;
   settleHosts(tx, tx.world.nlb);
@@ -69,7 +72,7 @@ export function settleNlb(tx: Tx): void {
   tx.schedule('nlb', { type: 'MISSED' }, missedMs, 'nlb');
 }
 
-/** Sets what a host does. Whoever drains stops by itself after a while (B-24). */
+/** Sets a host's state. A draining host stops automatically when the drain period ends (B-24). */
 export function setHostState(tx: Tx, node: NodeId, state: NlbHostState): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
@@ -78,7 +81,7 @@ export function setHostState(tx: Tx, node: NodeId, state: NlbHostState): void {
   if (state === 'draining') tx.schedule('nlb', { type: 'DRAINED', node }, drainMs, `drain:${node}`);
 }
 
-/** Gives a host what it has of its own for the ports of rules; the hosts agree anew (B-8). */
+/** Updates one host's port rule settings and starts convergence (B-8). */
 export function changeHostPort(tx: Tx, { node }: NlbHost, entries: readonly NlbHostPort[]): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
@@ -91,7 +94,7 @@ export function changeHostPort(tx: Tx, { node }: NlbHost, entries: readonly NlbH
   converge(tx);
 }
 
-/** What was scheduled has come. */
+/** Handles an NLB timer: the end of a drain, a heartbeat timeout or the end of convergence. */
 export function onNlb(tx: Tx, event: QueuedEvent): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;

@@ -5,7 +5,7 @@ import { isRunning } from '../windows/computers.ts';
 import { wireOf } from '../windows/teams.ts';
 import type { NlbAction, NlbCluster, NlbHost, NlbHostPort, NlbPortAction, NlbPortRule } from './world.ts';
 
-/** The rule that every new cluster has (B-15). */
+/** The port rule that a new NLB cluster starts with (B-15). */
 export const defaultPortRule: NlbPortRule = {
   from: 0,
   to: 65_535,
@@ -14,7 +14,7 @@ export const defaultPortRule: NlbPortRule = {
   affinity: 'single',
 };
 
-/** Everything that can be asked of a host, in the order of the menu. */
+/** Host control actions, in menu order. */
 export const nlbActions = [
   'start',
   'stop',
@@ -23,10 +23,10 @@ export const nlbActions = [
   'resume',
 ] as const satisfies readonly NlbAction[];
 
-/** Everything that can be asked of a host for the ports of a rule (B-26). */
+/** Actions that control a port rule on one host (B-26). */
 export const nlbPortActions = ['enable', 'disable', 'drain'] as const satisfies readonly NlbPortAction[];
 
-/** What NLB Manager shows of a host (B-28a). */
+/** A host's status as shown in NLB Manager (B-28a). */
 export type NlbHostStatus =
   | 'converged'
   | 'converging'
@@ -36,18 +36,17 @@ export type NlbHostStatus =
   | 'misconfigured'
   | 'unreachable';
 
-/** Whether the others can hear the host: Windows runs and its adapter has a link. */
+/** Whether Windows is running on the host and its NLB adapter has a link. */
 function isThere(world: World, { node, nic }: NlbHost): boolean {
   const row = world.entities.nic[nic];
   return isRunning(world, node) && row !== undefined && wireOf(world, row) !== null;
 }
 
-/** Hosts that take part and can be heard, in the order of the list. */
+/** Returns the hosts that are started and reachable, in the order in which they were added. */
 export function nlbLive(world: World, nlb: NlbCluster): readonly NodeId[] {
   return nlb.hosts.filter((host) => host.state === 'started' && isThere(world, host)).map(({ node }) => node);
 }
 
-/** How a host stands. */
 export function nlbStatus(world: World, nlb: NlbCluster, host: NlbHost): NlbHostStatus {
   if (!isThere(world, host)) return 'unreachable';
   if (host.state !== 'started') return host.state;
@@ -55,33 +54,37 @@ export function nlbStatus(world: World, nlb: NlbCluster, host: NlbHost): NlbHost
   return nlb.map.includes(host.node) && nlb.phase !== 'converging' ? 'converged' : 'converging';
 }
 
-/** The hosts of the map, the highest priority first. */
+/** Returns the hosts included in the last convergence, highest priority first. */
 function mapByPriority(nlb: NlbCluster, priorityOf: (host: NlbHost) => number): readonly NlbHost[] {
   return nlb.hosts
     .filter(({ node }) => nlb.map.includes(node))
     .toSorted((a, b) => priorityOf(a) - priorityOf(b));
 }
 
-/** The rule that covers a TCP port; undefined when none does. */
+/** Finds the rule that covers a TCP port. */
 export function ruleForPort(nlb: NlbCluster, port: number): NlbPortRule | undefined {
   return nlb.rules.find(({ from, to, protocol }) => protocol !== 'udp' && from <= port && port <= to);
 }
 
-/** What a host has of its own for the ports of a rule; nothing but the first port when it has nothing. */
+/** Returns a host's settings for a port rule. If the host has no overrides, only `from` is set. */
 export function hostPort({ ports = [] }: NlbHost, { from }: NlbPortRule): NlbHostPort {
   return ports.find((port) => port.from === from) ?? { from };
 }
 
-/** Load weight of a host for a rule where it is said of none (B-14). */
+/** The load weight of a host that is configured for equal load (B-14). */
 const equalLoad = 50;
 
-/** A host with its part of the connections, in units of no size. */
+/** A host's share of connections, as a relative weight. */
 interface PortShare {
   readonly node: NodeId;
   readonly weight: number;
 }
 
-/** Hosts among whom the connections to a TCP port are split, and how: by load weight, to the highest handling priority, or to nobody; what no rule covers goes to the highest priority (B-12, B-14). */
+/**
+ * Returns how connections to a TCP port are distributed. Depending on the rule, they are split by load
+ * weight, sent to the host with the highest handling priority, or blocked. If no rule covers the port, the
+ * host with the highest host priority receives them (B-12, B-14).
+ */
 export function sharesForPort(nlb: NlbCluster, port: number): readonly PortShare[] {
   const rule = ruleForPort(nlb, port);
   const alone = (host: NlbHost | undefined): readonly PortShare[] =>
@@ -94,7 +97,7 @@ export function sharesForPort(nlb: NlbCluster, port: number): readonly PortShare
       mapByPriority(nlb, (host) => hostPort(host, rule).handlingPriority ?? host.priority).find(isOpen),
     );
   const loads = nlb.map.map((node) => {
-    // Who was removed keeps its part until the others have agreed.
+    // A removed host keeps its share until the remaining hosts converge.
     const host = nlb.hosts.find((one) => one.node === node);
     if (host === undefined) return equalLoad;
     return isOpen(host) ? (hostPort(host, rule).load ?? equalLoad) : 0;
@@ -106,14 +109,20 @@ export function sharesForPort(nlb: NlbCluster, port: number): readonly PortShare
     .filter(({ weight }) => weight > 0);
 }
 
-/** Hosts among whom the connections to a TCP port are split; a host of them that is away loses its share until the others have agreed. */
+/**
+ * Returns the hosts that share connections to a TCP port. An unreachable host remains listed, and its
+ * connections fail, until the other hosts converge.
+ */
 export function hostsForPort(nlb: NlbCluster, port: number): readonly NodeId[] {
   return sharesForPort(nlb, port).map(({ node }) => node);
 }
 
 const totalOf = (shares: readonly PortShare[]): number => shares.reduce((sum, { weight }) => sum + weight, 0);
 
-/** Which part of new connections to a TCP port a host takes, from 0 to 1: none when it is away or takes no new ones (B-24). */
+/**
+ * Returns the fraction (0 to 1) of new connections to a TCP port that a host handles. The result is 0 if the
+ * host is unreachable or is not accepting new connections (B-24).
+ */
 export function shareOfHost(world: World, nlb: NlbCluster, host: NlbHost, port: number): number {
   const shares = sharesForPort(nlb, port);
   const own = shares.filter(({ node }) => node === host.node);
@@ -125,10 +134,13 @@ function isFrontEnd(world: World, { node }: NlbHost): boolean {
   return world.frontEnds?.some((name) => nodeNamed(world, name)?.id === node) === true;
 }
 
-/** Port of Outlook Web Access behind front-end servers (B-30). */
+/** The port on which front-end servers provide Outlook Web Access (B-30). */
 const webPort = 443;
 
-/** How many parts of a browser's connections are lost, of how many: all without a host that answers (B-8, B-23). */
+/**
+ * Returns the fraction of Outlook Web Access connections that fail, as `lost` divided by `of`. All
+ * connections fail if no host responds (B-8, B-23).
+ */
 export function lostWebShare(world: World): { readonly lost: number; readonly of: number } {
   const { nlb } = world;
   const shares = nlb === undefined ? [] : sharesForPort(nlb, webPort);
@@ -146,7 +158,7 @@ export function lostWebShare(world: World): { readonly lost: number; readonly of
   };
 }
 
-/** The host of this computer's name. */
+/** Finds an NLB host by its computer name. */
 export function nlbHostNamed(world: World, name: string): NlbHost | undefined {
   const node = nodeNamed(world, name);
   return world.nlb?.hosts.find((host) => host.node === node?.id);

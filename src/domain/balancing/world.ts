@@ -1,80 +1,79 @@
 import type { NicId, NodeId } from '../core/ids.ts';
 import type { BoundAddress } from '../windows/world.ts';
 
-/** How the hosts share the cluster's address on the wire (B-18). */
+/** The cluster operation mode, which determines how hosts share the cluster address (B-18). */
 export type NlbMode = 'unicast' | 'multicast' | 'igmp';
 
-/** Which of a client's connections go to the same host (B-14). */
+/** Determines which client connections are directed to the same host (B-14). */
 export type NlbAffinity = 'none' | 'single' | 'classC';
 
-/** Who answers what a rule covers: all hosts, the one of the highest priority, nobody (B-14). */
+/** Which hosts handle a rule's traffic: all hosts, the highest-priority host or none (B-14). */
 export type NlbFiltering = 'multiple' | 'single' | 'disabled';
 
-/** A port rule; all hosts have the same (B-13, B-20). */
+/** A port rule. All hosts must have the same rules (B-13, B-20). */
 export interface NlbPortRule {
   readonly from: number;
   readonly to: number;
   readonly protocol: 'tcp' | 'udp' | 'both';
   readonly filtering: NlbFiltering;
-  /** Means something only where all hosts answer. */
+  /** Applies only to multiple-host filtering. */
   readonly affinity: NlbAffinity;
 }
 
-/** What a host was told to do; whether it can is another matter. */
+/** A host's administrative state, regardless of whether the host is reachable. */
 export type NlbHostState = 'started' | 'draining' | 'stopped' | 'suspended';
 
-/** What can be asked of a host (B-23 to B-25). */
+/** A host control action (B-23 to B-25). */
 export type NlbAction = 'start' | 'stop' | 'drainstop' | 'suspend' | 'resume';
 
-/** What can be asked of a host for the ports of one rule (B-26). */
+/** An action that controls a port rule on one host (B-26). */
 export type NlbPortAction = 'enable' | 'disable' | 'drain';
 
-/** What a host has of its own for the ports of a rule (B-13, B-14). */
+/** One host's settings for a port rule (B-13, B-14). */
 export interface NlbHostPort {
-  /** First port of the rule; no two rules have the same. */
+  /** The first port in the rule's range, which uniquely identifies the rule. */
   readonly from: number;
-  /** Load weight from 0 to 100; absent = equal. Means something only where all hosts answer. */
+  /** Load weight from 0 to 100 for multiple-host filtering. Defaults to equal load. */
   readonly load?: number;
-  /** Handling priority, 1 is the highest; absent = that of the host. Means something only where one host answers. */
+  /** Priority for single-host filtering, where 1 is the highest. Defaults to the host priority. */
   readonly handlingPriority?: number;
-  /** Absent = the host answers. */
+  /** Absent if the rule is enabled on this host. */
   readonly closed?: 'disabled' | 'draining';
 }
 
-/** A host of the load-balanced cluster. */
 export interface NlbHost {
   readonly node: NodeId;
   readonly nic: NicId;
-  /** 1 to 32, each once; 1 is the highest (B-11). */
+  /** A unique number from 1 to 32, where 1 is the highest priority (B-11). */
   readonly priority: number;
-  /** State into which it comes when Windows starts (B-19). */
+  /** The state that the host enters when Windows starts (B-19). */
   readonly initialState: 'started' | 'stopped' | 'suspended';
   readonly state: NlbHostState;
-  /** Stays suspended when Windows starts, whatever its initial state (B-19). */
+  /** Whether a suspended host remains suspended after a restart, overriding `initialState` (B-19). */
   readonly retainSuspended?: boolean;
-  /** Port rules that this host alone has; absent = those of the cluster. Such a host is not let in (B-9, B-20). */
+  /** Set only if the host's rules differ from the cluster's, which prevents it from joining (B-9, B-20). */
   readonly rules?: readonly NlbPortRule[];
   readonly ports?: readonly NlbHostPort[];
-  /** Windows has stopped on it since its state was set; the next start decides anew. */
+  /** Whether Windows has stopped since `state` was set. If so, the next boot resets `state`. */
   readonly wentDown: boolean;
 }
 
-/** A load-balanced cluster: no shared storage, no quorum, only filters that agree (B-1). */
+/** An NLB cluster. Its hosts coordinate packet filtering and need no shared storage or quorum (B-1). */
 export interface NlbCluster {
   /** Full Internet name, such as `mail.corp.example`. */
   readonly name: string;
   readonly address: string;
   readonly mask: string;
-  /** What the hosts answer to together besides; absent when there is nothing. */
+  /** Additional cluster IP addresses, if any. */
   readonly moreAddresses?: readonly BoundAddress[];
   readonly mode: NlbMode;
   readonly rules: readonly NlbPortRule[];
-  /** In the order in which they were added. */
+  /** The hosts, in the order in which they were added. */
   readonly hosts: readonly NlbHost[];
-  /** Hosts among whom the traffic is split since the last convergence (B-8). */
+  /** The hosts that share the traffic as of the last convergence (B-8). */
   readonly map: readonly NodeId[];
-  /** Hosts on whom the convergence that goes on will agree; the map when none does. */
+  /** The target membership of the convergence in progress. Equals `map` at other times. */
   readonly aim: readonly NodeId[];
-  /** `missing`: heartbeats fail to come and nobody is given up yet (B-3, B-4). */
+  /** `missing` means that a host has missed heartbeats but has not timed out yet (B-3, B-4). */
   readonly phase: 'converged' | 'missing' | 'converging';
 }

@@ -7,12 +7,12 @@ type SharedWithDevice =
   | ('name' | 'deviceKind' | 'model' | 'rack' | 'unit' | 'heightUnits')
   | ('switchedOn' | 'uplink' | 'listing' | 'slots');
 
-/** A device as a level names it. */
+/** A device as defined in a level. */
 export interface DeviceSetup extends Pick<Device, SharedWithDevice> {
   readonly ports: readonly PartPort[];
 }
 
-/** Puts a device with its sockets into its rack. */
+/** Adds a device and its ports to a rack. */
 export function addDevice(tx: Tx, setup: DeviceSetup): DeviceId {
   const id = deviceId(setup.name);
   const ports: PortId[] = setup.ports.map((port) => portId(setup.name, port.name));
@@ -43,7 +43,7 @@ export function addPort(tx: Tx, device: DeviceId, { name, ...part }: PartPort): 
   return id;
 }
 
-/** A disk of an array: as it comes out of its box, or made a dynamic one elsewhere (L-31). */
+/** Adds a disk to a storage array, either uninitialized or already set up as dynamic or GPT (L-31). */
 export function addDisk(
   tx: Tx,
   disk: {

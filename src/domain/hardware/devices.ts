@@ -7,32 +7,35 @@ export { cableFor, cablesInto, type PlugTarget, plugFits, plugTargets } from './
 export { hasButton } from './wiring-graph.ts';
 export type { PortLink };
 
-/** Whether at least one feed reaches the device (L-65). A device without inlets is always fed. */
+/** Whether at least one live feed supplies the device (L-65). A device without inlets always has power. */
 export function hasPower(world: World, device: DeviceId): boolean {
   return wiringGraph(world).powered.has(device);
 }
 
-/** The live strips and UPSs that feed a device, each once. Two of them with different ways to the building make it redundant. */
+/**
+ * Returns the distinct live power strips and UPSs that supply a device. Power is redundant if two of them
+ * have independent paths to the building supply.
+ */
 export function powerFeeds(world: World, device: DeviceId): readonly DeviceId[] {
   return wiringGraph(world).feeds.get(device) ?? [];
 }
 
-/** Whether the device runs: fed, button in, not broken. For a server that says nothing about Windows. */
+/** Whether the device has power, is switched on and is not broken. Windows need not be running. */
 export function isDeviceOn(world: World, device: DeviceId): boolean {
   return wiringGraph(world).on.has(device);
 }
 
-/** The socket's lamp: dark without a cable, lit when the cable carries. For power sockets `up` means that current flows. */
+/** Returns a port's link state. For a power port, `up` means that the cable supplies power. */
 export function portLink(world: World, port: PortId): PortLink {
   return wiringGraph(world).link.get(port) ?? 'none';
 }
 
-/** Name of the part of the live LAN (or storage net) that the socket belongs to; null without a link. */
+/** Returns the ID of the LAN or storage network segment that a port is on, or null if it has no link. */
 export function lanSegment(world: World, port: PortId): string | null {
   return wiringGraph(world).segment.get(port) ?? null;
 }
 
-/** Whether the users outside the room can be reached from this segment. */
+/** Whether the segment is connected to the users outside the rack room. */
 export function segmentHasUplink(world: World, segment: string): boolean {
   return wiringGraph(world).uplinks.has(segment);
 }

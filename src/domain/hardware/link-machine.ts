@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
 import type { SettleEvent } from './power-machine.ts';
 
-/** Whether a data socket's link has been announced as up. */
+/** Tracks the last reported link state of a data port and emits an action when it changes. */
 export const linkMachine = setup({
   types: {
     context: {} as { readonly startsUp: boolean },

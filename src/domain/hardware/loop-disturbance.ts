@@ -4,7 +4,7 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { portLink } from './devices.ts';
 
-/** The hubs of one loop: those that live cables join to this one, itself included. */
+/** Returns `hub` and all Fibre Channel hubs connected to it by working cables. */
 function hubsOf(world: World, hub: DeviceId): readonly DeviceId[] {
   const { device, port } = world.entities;
   const hubs: DeviceId[] = [hub];
@@ -19,7 +19,10 @@ function hubsOf(world: World, hub: DeviceId): readonly DeviceId[] {
   return hubs;
 }
 
-/** Something came to a Fibre Channel loop or left it: all that hang on it stop until it has been initialised anew (T-16). */
+/**
+ * Reinitializes a Fibre Channel loop after a device joins or leaves it. I/O pauses for every device on the
+ * loop until initialization finishes (T-16).
+ */
 export function disturbLoop(tx: Tx, port: PortId): void {
   const row = tx.find('port', port);
   const own = row === undefined ? undefined : tx.find('device', row.device);
@@ -35,7 +38,7 @@ export function disturbLoop(tx: Tx, port: PortId): void {
   }
 }
 
-/** The loop carries frames again; its hub may have left the room in the meantime. */
+/** Resumes traffic on a loop. Does nothing if the hub was removed during initialization. */
 export function loopReady(tx: Tx, id: DeviceId): void {
   const hub = tx.find('device', id);
   if (hub === undefined) return;

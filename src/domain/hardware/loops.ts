@@ -2,7 +2,7 @@ import type { DeviceId } from '../core/ids.ts';
 import { cableAt } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 
-/** The servers on one loop with an array: plugged straight into it, or through hubs (T-16). */
+/** Returns the servers on a storage array's Fibre Channel loop, cabled directly or through hubs (T-16). */
 export function serversOnLoop(world: World, array: DeviceId): readonly DeviceId[] {
   const { device, port } = world.entities;
   const joined: DeviceId[] = [array];

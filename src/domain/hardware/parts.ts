@@ -7,16 +7,16 @@ import { wiringGraph } from './wiring-graph.ts';
 
 export type { BusProblem };
 
-/** How a controller or an array stands on its SCSI bus (T-15). */
+/** The SCSI configuration and bus status of a controller or storage array (T-15). */
 export interface ScsiSetting {
-  /** The socket with which it is set. */
+  /** The port that stores these settings. */
   readonly port: PortId;
   readonly id: number;
   readonly terminated: boolean;
   readonly problem: BusProblem | null;
 }
 
-/** The SCSI settings behind a socket; null when it is another kind of socket, or the second one of an array. */
+/** Returns a port's SCSI settings, or null for a non-SCSI port or a storage array's second port. */
 export function scsiSetting(world: World, port: PortId): ScsiSetting | null {
   const row = world.entities.port[port];
   if (row?.portKind !== 'scsi' || scsiHolder(world.entities, row) !== row) return null;
@@ -28,7 +28,7 @@ export function scsiSetting(world: World, port: PortId): ScsiSetting | null {
   };
 }
 
-/** Every place in the racks of the room where so high a device fits: the highest first, as one looks at a rack. */
+/** Returns every rack position where a device of this height fits, from the top of each rack down. */
 export function freePlaces(
   world: World,
   { heightUnits }: Pick<ShelfDevice, 'heightUnits'>,

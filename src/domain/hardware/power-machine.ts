@@ -1,12 +1,12 @@
 import { setup } from 'xstate';
 
-/** Events of a device's power and of a socket's link: the wiring may have changed. */
+/** Notifies a power or link state machine that the wiring may have changed. */
 export interface SettleEvent {
   readonly type: 'SETTLE';
   readonly facts: { readonly live: boolean };
 }
 
-/** Whether a device has been announced as on. The truth is in the wiring; this is what the room has last heard of it. */
+/** Tracks the last reported power state of a device. The wiring graph determines the actual state. */
 export const powerMachine = setup({
   types: {
     context: {} as { readonly startsOn: boolean },

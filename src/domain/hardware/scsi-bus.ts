@@ -3,15 +3,17 @@ import type { DeviceId, PortId } from '../core/ids.ts';
 import type { Hardware } from './wiring-types.ts';
 import type { Cable, Device, Port } from './world.ts';
 
-/** Why nothing on a SCSI bus is seen: two answer to one id, or its ends are not where it is terminated (T-15). */
+/** The reason a SCSI bus does not work: a duplicate ID or incorrect termination (T-15). */
 export type BusProblem = 'scsiId' | 'termination';
 
-/** The id of every controller as it leaves the factory, the highest in rank: two of them on one bus are in each other's way. */
+/** All controllers ship with the highest-priority ID, so two unconfigured controllers on a bus conflict. */
 const controllerId = 7;
-/** The id of an array as it leaves the factory. */
 const arrayId = 0;
 
-/** Where the id and the termination of what lies behind a socket are kept: an array has one of each for all of its sockets. */
+/**
+ * Returns the port that stores the SCSI ID and termination for `port`. All SCSI ports on a storage array
+ * share the settings of the first one.
+ */
 export function scsiHolder(tables: Hardware, port: Port): Port {
   const device = tables.device[port.device];
   if (device?.deviceKind !== 'storageArray') return port;
@@ -19,18 +21,18 @@ export function scsiHolder(tables: Hardware, port: Port): Port {
   return first ?? port;
 }
 
-/** The SCSI id behind a socket. */
+/** Returns the SCSI ID of the port's controller or storage array. */
 export function scsiIdOf(tables: Hardware, port: Port): number {
   const standard = tables.device[port.device]?.deviceKind === 'storageArray' ? arrayId : controllerId;
   return scsiHolder(tables, port).scsiId ?? standard;
 }
 
-/** Whether what lies behind a socket ends the bus. */
+/** Whether termination is enabled on the port's controller or storage array. */
 export function isTerminated(tables: Hardware, port: Port): boolean {
   return scsiHolder(tables, port).terminated ?? true;
 }
 
-/** The sockets on buses that do not work, each with what is wrong. */
+/** Maps each port on a misconfigured SCSI bus to that bus's problem. */
 export function faultyBuses(
   tables: Hardware,
   devices: readonly Device[],
@@ -49,7 +51,7 @@ export function faultyBuses(
   return found;
 }
 
-/** Sockets that hang on one bus: joined by cables, and through arrays, which pass it on. */
+/** Groups SCSI ports by bus. A bus continues through cables and through storage arrays. */
 function busesOf(
   tables: Hardware,
   devices: readonly Device[],
@@ -85,7 +87,7 @@ function problemOf(
   for (const port of ports) {
     if (scsiHolder(tables, port) !== port) continue;
     const cabled = ports.filter(({ id, device }) => device === port.device && plugged.has(id)).length;
-    // What two cables lead to lies in the middle of the bus, everything else at one of its ends.
+    // A storage array with two cables is in the middle of the bus. Every other device is at an end.
     const isArray = tables.device[port.device]?.deviceKind === 'storageArray';
     const isEnd = !isArray || cabled < 2;
     if (isTerminated(tables, port) !== isEnd) return 'termination';

@@ -1,17 +1,17 @@
 import type { ComputerNode } from '../windows/world.ts';
 import type { DeviceKind, Listing, PortKind } from './world.ts';
 
-/** A socket of a part as its model has it. */
+/** A port as defined by a hardware model. */
 export interface PartPort {
   readonly name: string;
   readonly portKind: PortKind;
   readonly label: string;
-  /** Of a SCSI socket: how it is set, where not as it left the factory (T-15). */
+  /** Overrides the factory default ID of a SCSI port (T-15). */
   readonly scsiId?: number;
   readonly terminated?: boolean;
 }
 
-/** A kind of device on the shelf with everything that one needs to know to put it into a rack. */
+/** A device model on the parts shelf, with the data needed to install it in a rack. */
 export interface ShelfDevice {
   readonly model: string;
   readonly deviceKind: DeviceKind;
@@ -20,27 +20,27 @@ export interface ShelfDevice {
   readonly uplink: boolean;
   readonly listing: Listing;
   readonly slots: number;
-  /** How many are left; null = as many as one wants. */
+  /** The remaining quantity, or null if unlimited. */
   readonly left: number | null;
-  /** Of a server: the Windows that the supplier has installed. */
+  /** Servers only: the preinstalled Windows edition. */
   readonly edition: ComputerNode['edition'];
-  /** Of a server: the Windows components that are on it (E-33). */
+  /** Servers only: the preinstalled Windows components (E-33). */
   readonly windowsComponents: ComputerNode['windowsComponents'];
-  /** Of an array: its disks, in MB. */
+  /** Storage arrays only: the disk sizes in MB. */
   readonly disksMb: readonly number[];
 }
 
-/** A kind of card on the shelf. */
+/** An expansion card model on the parts shelf. */
 export interface ShelfCard {
   readonly card: string;
   readonly portKind: 'rj45' | 'fc' | 'scsi';
-  /** Its socket is called after this, with the first number that the device has free: `nic2`. */
+  /** The port name prefix. The device's first unused number is appended, as in `nic2`. */
   readonly prefix: string;
   readonly listing: Listing;
   readonly left: number | null;
 }
 
-/** The parts from which a trainee chooses, and the height of the racks into which they go. */
+/** The parts that a trainee can install. `units` is the rack height. */
 export interface Shelf {
   readonly units: number;
   readonly devices: readonly ShelfDevice[];

@@ -2,7 +2,7 @@ import type { DeviceId, PortId } from '../core/ids.ts';
 import type { Hardware, PortLink } from './wiring-types.ts';
 import type { Cable, Device, Port } from './world.ts';
 
-/** Whether the switch lets frames pass between two of its sockets: it has no zones, or one that holds both (T-17). */
+/** Whether a switch forwards frames between two ports: they share a zone, or zoning is off (T-17). */
 function passes({ zones = [] }: Device, from: PortId, to: PortId): boolean {
   if (zones.length === 0) return true;
   const own = (port: PortId) => port.slice(port.indexOf('/') + 1);
@@ -10,9 +10,9 @@ function passes({ zones = [] }: Device, from: PortId, to: PortId): boolean {
 }
 
 /**
- * The arrays that each storage socket of a server reaches over live cables. It is not enough to be on one net with an
- * array: what two servers share with it they do not share with each other, so each way is followed on its own. No way leads
- * through what is silent.
+ * Maps each server storage port to the arrays that it can reach over working cables. Reachability is not
+ * transitive, so each path is traced separately instead of comparing segments. Devices in `silent` block any
+ * path through them.
  */
 export function storageReach(
   tables: Hardware,

@@ -6,28 +6,28 @@ import { storageReach } from './storage-reach.ts';
 import type { Hardware, PortLink } from './wiring-types.ts';
 import type { Cable, Device, Port, PortKind } from './world.ts';
 
-/** Everything that follows from devices, ports and cables alone. */
+/** Power and connectivity state derived from devices, ports and cables. */
 export interface WiringGraph {
   readonly cableAt: ReadonlyMap<PortId, Cable>;
-  /** Live feeds of each device: the strips and UPSs whose power reaches one of its inlets. */
+  /** The live power strips and UPSs that supply each device. */
   readonly feeds: ReadonlyMap<DeviceId, readonly DeviceId[]>;
   readonly powered: ReadonlySet<DeviceId>;
   readonly on: ReadonlySet<DeviceId>;
   readonly link: ReadonlyMap<PortId, PortLink>;
-  /** Component of each socket with a live link: LAN sockets and storage sockets never share one. */
+  /** The network segment of each port that has a link. LAN and storage ports never share a segment. */
   readonly segment: ReadonlyMap<PortId, string>;
-  /** Segments from which the users outside can be reached. */
+  /** The segments that are connected to the users. */
   readonly uplinks: ReadonlySet<string>;
-  /** Sockets on a SCSI bus that does not work, and why (T-15). */
+  /** The problem affecting each port on a misconfigured SCSI bus (T-15). */
   readonly busProblem: ReadonlyMap<PortId, BusProblem>;
-  /** The arrays that live ways lead to from each storage socket of a server (T-17). */
+  /** The storage arrays that each server storage port can reach (T-17). */
   readonly reach: ReadonlyMap<PortId, ReadonlySet<DeviceId>>;
 }
 
-/** The graph depends on three immutable tables only, so it is kept for as long as these three live together. */
+/** The graph depends only on three immutable tables, so it is cached until one of them is replaced. */
 const kept = new WeakMap<Entities['cable'], Hardware & { readonly graph: WiringGraph }>();
 
-/** The wiring as it works right now: power, links, segments (L-60 to L-65). */
+/** Returns the current power, link and segment state (L-60 to L-65). */
 export function wiringGraph(world: World): WiringGraph {
   const { device, port, cable } = world.entities;
   const known = kept.get(cable);
@@ -37,17 +37,17 @@ export function wiringGraph(world: World): WiringGraph {
   return graph;
 }
 
-/** Whether the device passes frames between its sockets. */
+/** Whether the device forwards frames between its ports. */
 export function joinsSockets(device: Device): boolean {
   return ['lanSwitch', 'hub', 'fcSwitch', 'fcHub'].includes(device.deviceKind);
 }
 
-/** Whether the device has outlets that others feed from. */
+/** Whether the device supplies power to other devices. */
 export function feedsOthers(device: Device): boolean {
   return device.deviceKind === 'powerStrip' || device.deviceKind === 'ups';
 }
 
-/** Servers and arrays have a button; all else runs as soon as it is fed. */
+/** Servers and storage arrays have a power button. Other devices run whenever they have power. */
 export function hasButton(device: Device): boolean {
   return (
     device.deviceKind === 'server' ||
@@ -80,7 +80,7 @@ function ends(tables: Hardware, cable: Cable): readonly [Port, Port] | null {
   return from === undefined || to === undefined ? null : [from, to];
 }
 
-/** The outlet and the inlet of a power cable that can carry: neither socket broken. */
+/** Returns the devices at the ends of a power cable, or null if a port or the source is broken. */
 function feedLine(tables: Hardware, cable: Cable): { source: Device; sink: DeviceId } | null {
   if (cable.cableKind !== 'power') return null;
   const pair = ends(tables, cable);
@@ -90,7 +90,7 @@ function feedLine(tables: Hardware, cable: Cable): { source: Device; sink: Devic
   return source === undefined || source.broken ? null : { source, sink: inlet.device };
 }
 
-/** Follows the power from the building through strips and UPSs; a ring of strips without a way in stays dark. */
+/** Traces power from the building supply through strips and UPSs. An isolated ring of strips has no power. */
 function findPower(tables: Hardware, devices: readonly Device[], cables: readonly Cable[]) {
   const lines = cables.map((cable) => feedLine(tables, cable)).filter((line) => line !== null);
   const powered = new Set<DeviceId>();
@@ -134,7 +134,10 @@ function findLinks(
   return link;
 }
 
-/** Both ends on and whole, the right kind of cable: two adapters see each other through a crossover cable only. */
+/**
+ * Whether a data cable has a link. Both devices must be on and both ports must work. A direct connection
+ * between two network adapters requires a crossover cable.
+ */
 function dataCarries(
   tables: Hardware,
   cable: Cable,
@@ -163,7 +166,7 @@ function findSegments(
   on: ReadonlySet<DeviceId>,
 ) {
   const parts = new Components();
-  /** A switch or hub is one point of the net, an adapter's socket one of its own. */
+  /** A switch or hub is a single graph vertex, whereas each adapter port is a separate vertex. */
   const pointOf = (port: Port): string => {
     const device = tables.device[port.device];
     return device !== undefined && joinsSockets(device) ? device.id : port.id;

@@ -1,7 +1,7 @@
 import type { Entities } from '../core/world.ts';
 
-/** State of a socket: a cable that carries, a cable that does not, or no cable. */
+/** A port's link state: a working cable (`up`), a cable without a link (`down`) or no cable (`none`). */
 export type PortLink = 'up' | 'down' | 'none';
 
-/** The tables on which the wiring depends. */
+/** The entity tables from which the wiring graph is computed. */
 export type Hardware = Pick<Entities, 'device' | 'port' | 'cable'>;

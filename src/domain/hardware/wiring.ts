@@ -4,7 +4,7 @@ import type { World } from '../core/world.ts';
 import { joinsSockets, wiringGraph } from './wiring-graph.ts';
 import type { CableKind, Port, PortKind } from './world.ts';
 
-/** Which sockets a cable's plugs go into. Lan and crossover cables look alike, so both go into any RJ45 socket. */
+/** The port types that each cable fits. Straight-through and crossover cables both fit any RJ45 port. */
 const plugPairs: Readonly<Record<CableKind, readonly (readonly [PortKind, PortKind])[]>> = {
   lan: [['rj45', 'rj45']],
   crossover: [['rj45', 'rj45']],
@@ -16,7 +16,7 @@ const plugPairs: Readonly<Record<CableKind, readonly (readonly [PortKind, PortKi
   ],
 };
 
-/** Whether the cable can be plugged in between these ports. What fits may still be wrong: that is for the trainee to find. */
+/** Checks that a cable physically fits two free ports. Wiring mistakes are left for the trainee to find. */
 export function plugFits(world: World, from: PortId, to: PortId, cableKind: CableKind): Verdict {
   const a = world.entities.port[from];
   const b = world.entities.port[to];
@@ -38,13 +38,16 @@ function isAdapter(world: World, port: Port): boolean {
   return device !== undefined && !joinsSockets(device);
 }
 
-/** The cables whose plugs go into a kind of socket. */
+/** Returns the cable types that fit a port type. */
 export function cablesInto(socket: PortKind): readonly CableKind[] {
   const kinds = Object.keys(plugPairs) as CableKind[];
   return kinds.filter((kind) => plugPairs[kind].some(([one]) => one === socket));
 }
 
-/** The cable that an experienced hand takes for these two ports. Where none fits both, one that fits the first: asking with it tells why. */
+/**
+ * Returns the correct cable type for two ports. If no type fits both, returns one that fits the first port,
+ * so that validation can report the mismatch.
+ */
 export function cableFor(world: World, from: PortId, to: PortId): CableKind {
   const a = world.entities.port[from];
   const b = world.entities.port[to];
@@ -54,18 +57,18 @@ export function cableFor(world: World, from: PortId, to: PortId): CableKind {
   return (a === undefined ? undefined : cablesInto(a.portKind)[0]) ?? 'lan';
 }
 
-/** A port in which the other plug of a cable could end. */
+/** A candidate port for the free end of a cable. */
 export interface PlugTarget {
   readonly port: PortId;
-  /** The cable for it: the one that was asked for, or the one that an experienced hand takes. */
+  /** The requested cable type, or the recommended type if `auto` was requested. */
   readonly cableKind: CableKind;
-  /** Whether the plug may go in, and why not. */
+  /** Whether the connection is allowed and, if not, the reason. */
   readonly verdict: Verdict;
 }
 
 /**
- * Where the other plug may go when one end sits in `from`: every other port with the answer, in panel order of the room.
- * `lifted` is a cable that is judged as if it were out: the one in the hand.
+ * Evaluates every other port, in panel order, as a destination for a cable connected to `from`. `lifted` is
+ * the ID of a cable that the user is moving, which is treated as unplugged.
  */
 export function plugTargets(
   world: World,

@@ -1,7 +1,7 @@
 import type { SimTime } from '#kernel';
 import type { CableId, DeviceId, DiskId, NodeId, PortId } from '../core/ids.ts';
 
-/** What a device is; decides which ports it has and what its parts do (L-60 to L-65). */
+/** The device type, which determines its ports and behavior (L-60 to L-65). */
 export type DeviceKind =
   | 'server'
   | 'domainController'
@@ -13,61 +13,61 @@ export type DeviceKind =
   | 'powerStrip'
   | 'ups';
 
-/** The shape of a port: only plugs of the same family fit. */
+/** A port's connector type, which determines the cables that fit. */
 export type PortKind = 'rj45' | 'fc' | 'scsi' | 'inlet' | 'outlet';
 
-/** A cable from the parts shelf. `crossover` is the orange heartbeat cable that joins two adapters directly. */
+/** A cable type. `crossover` is the orange heartbeat cable that connects two adapters directly. */
 export type CableKind = 'lan' | 'crossover' | 'fc' | 'scsi' | 'power';
 
-/** A device in a rack. Its power button latches; whether it really has power follows from the cables. */
+/** A rack-mounted device. Its power switch position is stored, but its supply is derived from the cables. */
 export interface Device {
   readonly id: DeviceId;
   readonly name: string;
   readonly deviceKind: DeviceKind;
-  /** Key of its drawing. */
+  /** The model ID, which selects the device's artwork. */
   readonly model: string;
   readonly rack: string;
-  /** Lowest rack unit that it occupies, counted from 1 at the bottom. */
+  /** The lowest rack unit that the device occupies. Unit 1 is at the bottom. */
   readonly unit: number;
   readonly heightUnits: number;
   readonly ports: readonly PortId[];
-  /** Whether the power button is in; devices without a button are always on. */
+  /** The position of the latching power button. Ignored for devices without a button. */
   readonly switchedOn: boolean;
-  /** Whether the device is broken (a dead switch, a dead array). */
+  /** Whether the device has a hardware failure. */
   readonly broken: boolean;
-  /** Only for devices with their own way out of the room: a LAN switch with the uplink to the users, a power strip with its feed. */
+  /** Whether a LAN switch connects to the users, or a power strip to the building supply. */
   readonly uplink: boolean;
-  /** How it stands on the list of cluster hardware (L-49); absent = listed as part of a cluster solution. */
+  /** The hardware certification (L-49). Absent if certified as part of a cluster solution. */
   readonly listing?: 'alone' | 'none';
-  /** PCI slots for cards of the shelf; absent = none to be got at. */
+  /** The number of PCI slots for expansion cards. Absent if none are accessible. */
   readonly slots?: number;
-  /** Cards in them; absent before the first. */
+  /** The installed expansion cards, if any. */
   readonly cards?: readonly FittedCard[];
-  /** It was taken from the shelf, to which it can go back. */
+  /** Set if the device came from the parts shelf and can be returned to it. */
   readonly fromShelf?: true;
-  /** Zones of a Fibre Channel switch (T-17); absent = none, so that every socket reaches every other. */
+  /** The zones on a Fibre Channel switch (T-17). Without zones, all ports can communicate. */
   readonly zones?: readonly Zone[];
-  /** The loop in a Fibre Channel hub is being initialised and carries nothing until then (T-16); absent otherwise. */
+  /** Set while a Fibre Channel hub initializes its loop. No traffic passes until this time (T-16). */
   readonly silentUntil?: SimTime;
 }
 
-/** A socket on a device. */
+/** A physical connector on a device. */
 export interface Port {
   readonly id: PortId;
   readonly device: DeviceId;
   readonly portKind: PortKind;
-  /** What is printed beside it, for example `NIC1`. */
+  /** The label printed next to the port, such as `NIC1`. */
   readonly label: string;
   readonly broken: boolean;
-  /** SCSI id of the controller or array behind it (T-15); absent = as it left the factory. */
+  /** The SCSI ID of the controller or storage array (T-15). Absent for the factory default. */
   readonly scsiId?: number;
-  /** Whether the controller or array ends its SCSI bus (T-15); absent = it does, as it left the factory. */
+  /** Whether SCSI termination is enabled (T-15). Defaults to true, the factory setting. */
   readonly terminated?: boolean;
-  /** Of an iSCSI port of an array: its address and mask (T-18); absent = as it left the factory. */
+  /** The IP settings of a storage array's iSCSI port (T-18). Absent for the factory default. */
   readonly portal?: { readonly address: string; readonly mask: string };
 }
 
-/** A cable with both plugs in. A cable with one loose end does not exist: it goes back to the shelf. */
+/** A cable connected at both ends. Unplugging either end removes the cable. */
 export interface Cable {
   readonly id: CableId;
   readonly cableKind: CableKind;
@@ -75,57 +75,60 @@ export interface Cable {
   readonly to: PortId;
 }
 
-/** A disk of the shared storage array (L-31 to L-44). */
+/** A shared disk in a storage array (L-31 to L-44). */
 export interface Disk {
   readonly id: DiskId;
   readonly array: DeviceId;
-  /** Number in Disk Management, the same on each server. */
+  /** The disk number in Disk Management, which is the same on every server. */
   readonly number: number;
   readonly sizeMb: number;
   readonly initialised: boolean;
-  /** A dynamic disk, which no cluster can use (L-31); absent on basic ones. */
+  /** Set for a dynamic disk, which a cluster cannot use (L-31). Absent for a basic disk. */
   readonly dynamic?: boolean;
-  /** Its partition table is a GPT, which a cluster of 32-bit servers cannot use (L-33); absent on those with an MBR. */
+  /** Set for a GPT disk, which a 32-bit cluster cannot use (L-33). Absent for an MBR disk. */
   readonly gpt?: boolean;
   readonly volume: Volume | null;
-  /** Computers that have given the volume its place themselves (L-57); what a cluster guards does not ask for it. Absent before the first. */
+  /** The computers that have explicitly mounted the volume, if any (L-57). Ignored for cluster disks. */
   readonly mountedOn?: readonly NodeId[];
   readonly broken: boolean;
-  /** Computers to which the array shows it (T-17); absent = to every one. */
+  /** The LUN mask: the computers that can see the disk (T-17). Defaults to all computers. */
   readonly presentedTo?: readonly NodeId[];
 }
 
-/** The one partition of a shared disk. */
+/** The single partition on a shared disk. */
 export interface Volume {
-  /** `RAW`: two computers have written as if each were alone (L-41, L-56); nothing can be read any more. */
+  /** `RAW` means that simultaneous writes from two computers have corrupted the volume (L-41, L-56). */
   readonly fileSystem: 'NTFS' | 'FAT32' | 'RAW';
   readonly label: string;
-  /** `"Q"` without the colon; empty for a volume that is only mounted in a folder (L-14). */
+  /** The drive letter without a colon, such as `Q`. Empty if the volume has only a mount point (L-14). */
   readonly letter: string;
-  /** Absent while it is mounted in no folder. */
+  /** The folder in which the volume is mounted, if any. */
   readonly mountedAt?: MountPoint;
 }
 
-/** A folder of another shared disk under which a volume appears (L-14, L-15). */
+/** A folder on another shared disk in which a volume is mounted (L-14, L-15). */
 export interface MountPoint {
   readonly disk: DiskId;
   readonly folder: string;
 }
 
-/** A card in a slot of a device. */
+/** An expansion card installed in a device. */
 export interface FittedCard {
-  /** Counted from 1. */
+  /** The slot number, starting at 1. */
   readonly slot: number;
   readonly card: string;
   readonly port: PortId;
   readonly listing: Listing;
 }
 
-/** A zone of a Fibre Channel switch: its sockets reach each other, by their own names (T-17). */
+/** A set of Fibre Channel switch ports that can communicate (T-17). Names omit the device prefix. */
 export interface Zone {
   readonly name: string;
   readonly ports: readonly string[];
 }
 
-/** Whether the supplier's list of cluster hardware has it: as part of a whole cluster solution, by itself only, or not at all (L-49). */
+/**
+ * How a part appears on the cluster hardware compatibility list: as part of a complete cluster solution, only
+ * as an individual component, or not at all (L-49).
+ */
 export type Listing = 'cluster' | 'alone' | 'none';

@@ -1,6 +1,6 @@
 import type { DomainEventData, DomainEventType } from '../core/event-types.ts';
 
-/** The part of the Cluster service that writes a line; `resource` stands for the DLL behind one resource. */
+/** The Cluster service component that writes a line. `resource` means a resource DLL. */
 export type ClusterLogComponent =
   | 'FM'
   | 'NM'
@@ -14,12 +14,16 @@ export type ClusterLogComponent =
   | 'DM'
   | 'resource';
 
-/** How bad a line is, as the file spells it. */
+/** A line's severity, as written in cluster.log. */
 export type ClusterLogLevel = 'INFO' | 'WARN' | 'ERR';
 
 /**
- * Whose log a line goes into: that of the computer that a field of the data names, of the computer that a port belongs to,
- * of each member of the cluster, of each but the named node, or of each that has removed the named node from the membership.
+ * Selects the nodes that log a line. Most values name an event data field that holds a computer name. The
+ * exceptions are:
+ * - `port`: the computer that owns the port.
+ * - `members`: all cluster members.
+ * - `others`: all members except the event's node.
+ * - `survivors`: the members that have removed the event's node from the membership.
  */
 export type ClusterLogPlace =
   | 'node'
@@ -34,14 +38,14 @@ export type ClusterLogPlace =
   | 'others'
   | 'survivors';
 
-/** How the Cluster service tells of one type of domain event in its own log. */
+/** Describes a cluster.log line that is generated from a domain event. */
 export interface ClusterLogEntry<T extends DomainEventType> {
   readonly component: ClusterLogComponent;
   readonly level: ClusterLogLevel;
   readonly loggedOn: ClusterLogPlace;
-  /** Key of the line's text. */
+  /** The message key. */
   readonly text: T | `${T}.${string}`;
-  /** Only written when this holds of the data. */
+  /** If present, the line is written only when this returns true for the event data. */
   readonly when?: (data: DomainEventData[T]) => boolean;
 }
 
@@ -65,9 +69,9 @@ const DLL = { component: 'resource' } as const;
 
 const ended = ['stopped', 'waitingForRestart'];
 
-/** Which lines of cluster.log the domain's events become (Q-12, KB286052). A type that is missing here leaves no trace in it. */
+/** Maps domain events to cluster.log lines (Q-12, KB286052). Unlisted event types are not logged. */
 const catalogue = {
-  // the service's own life
+  // Cluster service lifecycle
   'node.stateChanged': [
     { ...INIT, ...info, ...onNode, text: 'node.stateChanged.starting', when: (d) => d.to === 'starting' },
     { ...JOIN, ...info, ...onNode, text: 'node.stateChanged.joining', when: (d) => d.to === 'joining' },
@@ -100,7 +104,7 @@ const catalogue = {
   'node.joinFailed': [{ ...JOIN, ...err, ...onNode, text: 'node.joinFailed' }],
   'node.cannotReachMembers': [{ ...JOIN, ...err, ...onNode, text: 'node.cannotReachMembers' }],
   'node.cleanedUp': [{ ...INIT, ...warn, ...onNode, text: 'node.cleanedUp' }],
-  // membership
+  // Membership
   'node.joined': [
     { ...JOIN, ...info, ...onNode, text: 'node.joined.here' },
     { component: 'MM', ...info, ...onOthers, text: 'node.joined.elsewhere' },
@@ -153,7 +157,7 @@ const catalogue = {
       when: (d) => d.stage === 'stabilized',
     },
   ],
-  // networks
+  // Networks
   'link.up': [{ ...NET, ...info, loggedOn: 'port', text: 'link.up' }],
   'link.down': [{ ...NET, ...warn, loggedOn: 'port', text: 'link.down' }],
   'network.communicationLost': [{ ...NET, ...warn, ...onMember, text: 'network.communicationLost' }],
@@ -165,7 +169,7 @@ const catalogue = {
   'network.gone': [{ ...NM, ...warn, ...onMembers, text: 'network.gone' }],
   'network.down': [{ ...NM, ...err, ...onMember, text: 'network.down' }],
   'network.partitioned': [{ ...NM, ...err, ...onMember, text: 'network.partitioned' }],
-  // the quorum
+  // Quorum
   'quorum.challenged': [
     { ...DLL, ...info, loggedOn: 'challenger', text: 'quorum.challenged.challenger' },
     {
@@ -189,7 +193,7 @@ const catalogue = {
   ],
   'quorum.full': [{ ...FM, ...err, ...onNode, text: 'quorum.full' }],
   'quorum.fullAtStart': [{ ...FM, ...err, ...onNode, text: 'quorum.fullAtStart' }],
-  // groups
+  // Groups
   'group.created': [{ ...FM, ...info, ...onMembers, text: 'group.created' }],
   'group.deleted': [{ ...FM, ...info, ...onMembers, text: 'group.deleted' }],
   'group.failingOver': [
@@ -209,7 +213,7 @@ const catalogue = {
   'group.takingOffline': [{ ...FM, ...info, ...onNode, text: 'group.takingOffline' }],
   'group.offline': [{ ...FM, ...info, ...onNode, text: 'group.offline' }],
   'group.failed': [{ ...FM, ...err, ...onNode, text: 'group.failed' }],
-  // resources
+  // Resources
   'resource.created': [{ ...FM, ...info, ...onMembers, text: 'resource.created' }],
   'resource.deleted': [{ ...FM, ...info, ...onMembers, text: 'resource.deleted' }],
   'resource.starting': [{ ...RM, ...info, ...onNode, text: 'resource.starting' }],
@@ -251,8 +255,8 @@ const catalogue = {
   'exchange.noDirectory': [{ ...DLL, ...err, ...onNode, text: 'exchange.noDirectory' }],
 } as const satisfies Catalogue;
 
-/** The catalogue by type of domain event. */
+/** The cluster.log line definitions, indexed by domain event type. */
 export const clusterLogCatalogue: Catalogue = catalogue;
 
-/** The key of every text that a line can have, for example `regroup.stage.pruning`. */
+/** The message key of a cluster.log line, such as `regroup.stage.pruning`. */
 export type ClusterLogKey = 'checkpoint.timer' | (typeof catalogue)[keyof typeof catalogue][number]['text'];

@@ -20,32 +20,35 @@ import { nodeStateCode, resourceStateCode } from './state-codes.ts';
 
 export type { ClusterLogComponent, ClusterLogKey, ClusterLogLevel };
 
-/** So many lines a log holds: it is circular, the newest overwrite the oldest (Q-12). The real file has a size instead; a number is [SIM]. */
+/** The capacity of the circular log (Q-12). The real file is limited by size, not by line count [SIM]. */
 export const CLUSTER_LOG_LINES = 5000;
 
-/** So often a checkpoint of the cluster's database is due (Q-9); the interval is [GK]. */
+/** The cluster database is checkpointed periodically (Q-9). The interval is general knowledge [GK]. */
 const CHECKPOINT_EVERY = hours(4);
 
 /** A line of cluster.log. */
 export interface ClusterLogLine {
-  /** Unique and stable: the domain event's number and the place among its lines. */
+  /** A unique, stable ID built from the domain event ID and the line's index within that event. */
   readonly id: string;
   readonly at: SimTime;
   readonly level: ClusterLogLevel;
   readonly component: ClusterLogComponent;
-  /** Of a line of a resource's DLL: type and name, for example `Physical Disk <Disk Q:>`. */
+  /** For resource DLL lines, the resource type and name, such as `Physical Disk <Disk Q:>`. */
   readonly resource?: string;
-  /** What it tells of; the key of its text. */
+  /** The message key. */
   readonly type: ClusterLogKey;
   readonly params: Readonly<Record<string, string | number | boolean>>;
-  /** Number of the process that writes, as Task Manager has it: one for each start of the service, another for its Resource Monitor. */
+  /**
+   * The ID of the writing process, as shown in Task Manager. It changes each time the service starts, and the
+   * Resource Monitor has a separate ID.
+   */
   readonly process: number;
   readonly thread: number;
 }
 
-/** What stands in the file. */
+/** The contents of one node's cluster.log. */
 export interface ClusterLog {
-  /** The oldest first. */
+  /** The lines, oldest first. */
   readonly lines: readonly ClusterLogLine[];
   /** How many older lines were overwritten. */
   readonly overwritten: number;
@@ -54,7 +57,7 @@ export interface ClusterLog {
 type AnyEntry = ClusterLogEntry<DomainEventType>;
 type Data = Readonly<Record<string, string | number | boolean>>;
 
-/** What the Cluster service of this computer has written into cluster.log. Nothing is written while it does not run. */
+/** Builds a computer's cluster.log. Events are logged only while its Cluster service is running. */
 export function clusterLog(world: World, nodeName: string): ClusterLog {
   const node = nodeNamed(world, nodeName);
   if (node === undefined) return { lines: [], overwritten: 0 };
@@ -99,24 +102,28 @@ function concerns(
   return data[loggedOn] === watch.node;
 }
 
-/** Resource types that can be the quorum (Q-1 to Q-3). */
+/** Resource types that can serve as the quorum resource (Q-1 to Q-3). */
 const quorumTypes: readonly string[] = ['Physical Disk', 'Local Quorum', 'Majority Node Set'];
 
-/** Gives lines what is not in their event: types of resources, the quorum's name, states as numbers, processes and threads. */
+/** Builds log lines, adding resource types, the quorum name, state codes, and process and thread IDs. */
 class Writer {
   private readonly node: ComputerNode;
   private readonly types = new Map<string, string>();
   private quorum: string | null;
-  /** The first resource of an instant that can be a quorum: it is, when a cluster is created at that instant. */
+  /**
+   * The first quorum-capable resource created at time `at`. It becomes the quorum resource if a cluster is
+   * created at the same time.
+   */
   private candidate: { readonly at: SimTime; readonly name: string } | null = null;
-  /** Deaths of a Resource Monitor. */
+  /** The number of Resource Monitor crashes so far. */
   private deaths = 0;
   private readonly numbers = new Map<string, number>();
 
   constructor(world: World, node: ComputerNode) {
     this.node = node;
     for (const { name, resourceType } of rows(world, 'resource')) this.types.set(name, resourceType);
-    // The events tell of it, so that a line never changes; a world that begins with a cluster has it from there.
+    // Take the quorum name from the event history so that past lines never change. If the world started with
+    // an existing cluster and has no such event, use the current quorum resource.
     const isTold = world.events.some(({ type }) => type === 'cluster.created' || type === 'quorum.changed');
     this.quorum = isTold ? null : (quorumResource(world)?.name ?? null);
   }
@@ -159,7 +166,7 @@ class Writer {
     };
   }
 
-  /** The line of a day on which nothing happens. */
+  /** Builds the periodic checkpoint line, which is logged even when the cluster is idle. */
   checkpoint(at: SimTime, start: number): ClusterLogLine {
     const process = clusterServiceNumber(this.node, start);
     const thread = this.threadOf(`${start} ${process} DM`);
@@ -180,7 +187,7 @@ class Writer {
     return name === null ? null : `${this.types.get(name) ?? 'Resource'} <${name}>`;
   }
 
-  /** Thread numbers of Windows are small multiples of four. */
+  /** Returns a stable thread ID for `key`. Windows thread IDs are small multiples of four. */
   private threadOf(what: string): number {
     const known = this.numbers.get(what);
     if (known !== undefined) return known;
@@ -190,7 +197,7 @@ class Writer {
   }
 }
 
-/** States as the numbers that the file has (KB286052). */
+/** Returns the numeric state codes that cluster.log uses for a state change (KB286052). */
 function codesOf(event: DomainEvent): Data {
   if (event.type === 'resource.stateChanged')
     return { fromCode: resourceStateCode(event.data.from), toCode: resourceStateCode(event.data.to) };

@@ -5,13 +5,16 @@ import { databaseMb } from '../exchange/stores.ts';
 import type { Disk } from '../hardware/world.ts';
 import { diskOfPath } from '../windows/volumes.ts';
 
-/** What NTFS keeps of each volume for itself [SIM]. */
+/** The fraction of each volume that NTFS reserves for metadata [SIM]. */
 const NTFS_SHARE = 0.01;
 
-/** Size of a disk that has so much room for files. */
+/** Returns the disk size, in MB, needed to store `filesMb` of files. */
 export const diskSizeFor = (filesMb: number): number => Math.ceil(filesMb / (1 - NTFS_SHARE));
 
-/** Space on a shared disk that no file takes, in MB: databases by their size, nothing while a log has filled it (F-19, Q-50). */
+/**
+ * Returns a shared disk's free space in MB after databases and overhead, or 0 if logs have filled the disk
+ * (F-19, Q-50).
+ */
 export function freeMb(world: World, disk: Disk): number {
   const isHere = (path: string) => diskOfPath(world, path)?.id === disk.id;
   const groups = rows(world, 'evs').flatMap(({ storageGroups }) => storageGroups);

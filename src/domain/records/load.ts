@@ -11,15 +11,15 @@ import { addressConflict, nicLinked, nicWorks, windowsAlive } from '../windows/n
 import type { ComputerNode, Nic } from '../windows/world.ts';
 import { type Process, runningProcesses } from './processes.ts';
 
-/** What a server has to do at this instant [SIM]. */
+/** A server's current processes, CPU usage and memory usage [SIM]. */
 export interface ComputerLoad {
   readonly processes: readonly Process[];
-  /** Whole per cent of all processors that are not idle. */
+  /** CPU usage across all processors, as an integer percentage. */
   readonly cpuPercent: number;
   readonly memory: MemoryLoad;
 }
 
-/** Memory in KB [SIM]. */
+/** Memory usage in KB [SIM]. */
 export interface MemoryLoad {
   readonly physicalTotal: number;
   readonly physicalAvailable: number;
@@ -27,25 +27,25 @@ export interface MemoryLoad {
   readonly commitLimit: number;
 }
 
-/** What passes through a network connection at this instant. */
+/** The current status and utilization of a network connection. */
 export interface ConnectionLoad {
   readonly id: NicId;
   readonly name: string;
   readonly state: 'operational' | 'unplugged' | 'conflict';
-  /** Null without a link. */
+  /** Null if the connection has no link. */
   readonly speedMbps: number | null;
-  /** Per cent of the speed, with two decimals; 0 without a link [SIM]. */
+  /** The percentage of the link speed in use, to two decimal places. It is 0 without a link [SIM]. */
   readonly utilisationPercent: number;
 }
 
-/** Processes, processors and memory of a computer. All is 0 while Windows does not run. */
+/** Returns a computer's processes, CPU usage and memory usage. Usage is 0 if Windows is not running. */
 export function computerLoad(world: World, node: ComputerNode): ComputerLoad {
   const processes = runningProcesses(world, node);
   const idle = processes[0]?.cpuPercent ?? 100;
   return { processes, cpuPercent: 100 - idle, memory: memoryOf(processes) };
 }
 
-/** The connections of a computer in the order of its ports. Mail users and heartbeats are what passes through them. */
+/** Returns the load that mail clients and heartbeats put on each connection, in port order. */
 export function connectionLoads(world: World, node: ComputerNode): readonly ConnectionLoad[] {
   const speed = loadModel.linkSpeedMbps;
   return nicsOf(world, node).map((nic) => {
@@ -78,7 +78,7 @@ function stateOf(world: World, nic: Nic, isLinked: boolean): ConnectionLoad['sta
   return addressConflict(world, nic) === null ? 'operational' : 'conflict';
 }
 
-/** The users come in on the connection of the EVS's address (E-26). */
+/** Returns mail traffic in kbit/s. Clients use the connection that hosts the EVS IP address (E-26). */
 function mailTraffic(world: World, nic: Nic): number {
   const users = connectedHere(world, nic.node)
     .filter(({ evs }) => addressNic(world, evs, nic.node)?.id === nic.id)
@@ -95,7 +95,10 @@ function addressNic(world: World, evs: `evs:${string}`, node: NodeId): Nic | und
   return network === undefined ? undefined : nicOn(world, node, network);
 }
 
-/** Heartbeats go to every other member on each network for internal communication (W-1, W-3). */
+/**
+ * Returns heartbeat traffic in kbit/s. A node sends heartbeats to every other member on each network that
+ * allows internal communication (W-1, W-3).
+ */
 function heartbeatTraffic(world: World, nic: Nic): number {
   if (!isActive(world, nic.node) || !windowsAlive(world, nic.node) || !nicWorks(world, nic)) return 0;
   const carries = rows(world, 'network').some(

@@ -19,37 +19,40 @@ import {
   serviceRuns,
 } from './process-numbers.ts';
 
-/** Who a process runs as; `cluster` is the account that the wizard was given (N-26). */
+/** The account that a process runs as. `cluster` is the Cluster service account (N-26). */
 export type ProcessUser = 'system' | 'networkService' | 'localService' | 'administrator' | 'cluster';
 
-/** Whose a process is, which decides who may end it: a clustered one belongs to a resource, `self` is the window that shows it. */
+/**
+ * Determines whether a process can be ended. A `clustered` process belongs to a cluster resource, and `self`
+ * is Task Manager.
+ */
 export type ProcessOwner = 'core' | 'windows' | 'cluster' | 'clustered' | 'self';
 
-/** A running process of Windows. */
+/** A running Windows process. */
 export interface Process {
-  /** Tells it from the others of its computer for as long as it runs. */
+  /** Uniquely identifies the process on its computer while it is running. */
   readonly id: string;
-  /** Name of its program, as Windows shows it. */
+  /** The executable name shown in Task Manager. */
   readonly image: string;
   readonly pid: number;
   readonly user: ProcessUser;
   readonly owner: ProcessOwner;
-  /** Whole per cent of all processors [SIM]. */
+  /** CPU usage across all processors, as an integer percentage [SIM]. */
   readonly cpuPercent: number;
-  /** [SIM] */
+  /** Simulated memory usage [SIM]. */
   readonly memoryKb: number;
 }
 
-/** What decides which processes run and what they do. */
+/** The state that determines which processes are running and how busy they are. */
 interface Facts {
   readonly world: World;
   readonly node: ComputerNode;
   readonly clusterPath: string;
   readonly users: number;
   readonly jobs: readonly Job[];
-  /** Resources of this node whose process exists: not those that wait for others, and not those whose process is gone. */
+  /** This node's resources that have a process. Excludes those that crashed or await dependencies. */
   readonly live: readonly Resource[];
-  /** Resources of this node that are on their way online or offline. */
+  /** This node's resources that are starting or stopping. */
   readonly pending: readonly Resource[];
 }
 
@@ -60,7 +63,7 @@ interface Program {
   readonly memoryKb: (facts: Facts) => number;
   readonly runs: (facts: Facts) => boolean;
   readonly cpu: (facts: Facts) => number;
-  /** Its number, where that is not given by the place in the list. */
+  /** Overrides the process ID, which is otherwise derived from the program's index in the list. */
   readonly pid?: (facts: Facts) => number;
 }
 
@@ -86,7 +89,7 @@ const windows = (image: string, kb: number, fields: Partial<Program> = {}): Prog
   ...fields,
 });
 
-/** A program that runs where a resource of the type lives (E-6). */
+/** Defines a program that runs on any node hosting a resource of the given type (E-6). */
 const clustered = (
   image: string,
   type: ResourceTypeName,
@@ -103,7 +106,7 @@ const clustered = (
 const ATTENDANT = 'Microsoft Exchange System Attendant';
 const DTC = 'Distributed Transaction Coordinator';
 
-/** Work that Exchange Setup does. */
+/** Jobs performed by Exchange Setup. */
 const setupKinds: readonly Job['jobKind'][] = [
   'installExchange',
   'removeExchange',
@@ -111,10 +114,10 @@ const setupKinds: readonly Job['jobKind'][] = [
   'prepareDomain',
 ];
 
-/** Work that Backup does. */
+/** Jobs performed by Windows Backup. */
 const backupKinds: readonly Job['jobKind'][] = ['backUpNode', 'restoreSystemState'];
 
-/** Programs in the order in which Windows starts them; the place of a program gives its process numbers. Sizes are [SIM]. */
+/** Programs in startup order. A program's index determines its process ID. Sizes are simulated [SIM]. */
 const programs: readonly Program[] = [
   windows('smss.exe', 480, { owner: 'core' }),
   windows('csrss.exe', 5_200, { owner: 'core' }),
@@ -178,8 +181,8 @@ const programs: readonly Program[] = [
 ];
 
 /**
- * The processes of a computer, the idle one first; none while Windows does not run. Their shares add up to 100 % but
- * for rounding. A pure look at the world: the same world gives the same processes and numbers [SIM].
+ * Returns a computer's processes, with System Idle Process first, or an empty list if Windows is not running.
+ * CPU usage totals 100%, apart from rounding. The result depends only on the world [SIM].
  */
 export function runningProcesses(world: World, node: ComputerNode): readonly Process[] {
   if (!windowsAlive(world, node.id)) return [];
@@ -218,7 +221,7 @@ function resourcesHere(world: World, node: NodeId): readonly Resource[] {
   return rows(world, 'resource').filter(({ group }) => world.entities.group[group]?.owner === node);
 }
 
-/** A resource that waits for others has not begun; one that stops is there until it has stopped. */
+/** A resource has no process while it waits for dependencies, but keeps one until it has fully stopped. */
 function hasProcess(world: World, resource: Resource): boolean {
   const path = chartPath(world, resourceChart(resource.id));
   const isThere = path.startsWith('online')
@@ -240,7 +243,7 @@ function hasExchange(node: ComputerNode): boolean {
   return node.exchange?.components.includes('messaging') ?? false;
 }
 
-/** Also while it hangs: the process is there and answers nobody (N-34). */
+/** Whether clussvc.exe exists, which is also true while the service is hung (N-34). */
 function clusterServiceRuns({ clusterPath }: Facts): boolean {
   return !['', 'stopped', 'waitingForRestart'].includes(clusterPath);
 }
@@ -251,7 +254,7 @@ function clusterServiceCpu({ clusterPath, pending }: Facts): number {
   return pending.length > 0 ? loadModel.cpuClusterWork : 0;
 }
 
-/** A store that answers nothing does nothing either (E-45); one that starts reads its logs first (E-48). */
+/** A hung store uses no CPU (E-45). A starting store uses extra CPU to replay its logs (E-48). */
 function storeCpu(facts: Facts): number {
   const stores = facts.live.filter(isStore);
   if (stores.every(({ ailment }) => ailment?.kind === 'hung')) return 0;
@@ -265,7 +268,7 @@ function systemCpu(facts: Facts): number {
   return cpuIdle.system + share(cpuAtLimit.system, facts) + jobCpu(facts, ['formatVolume']);
 }
 
-/** One Resource Monitor for all, and one for each resource that was started in its own (R-54). */
+/** Returns the shared Resource Monitor, plus one for each resource started in a separate monitor (R-54). */
 function monitors(facts: Facts): readonly Draft[] {
   if (!clusterServiceRuns(facts) || clusterStarts.includes(facts.clusterPath)) return [];
   const monitor = windows('resrcmon.exe', 5_900, { user: 'cluster', owner: 'cluster' });

@@ -3,17 +3,17 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
 
-/** What a computer writes down while nothing happens. */
+/** A recurring event that a computer logs during normal operation. */
 interface Routine {
   readonly eventId: number;
   readonly source: string;
   readonly log: 'System' | 'Application' | 'Security';
   readonly level: 'information' | 'warning' | 'successAudit';
-  /** Minute of the day, drawn between the two. */
+  /** The range, in minutes since midnight, from which the event time is randomly chosen. */
   readonly minute: readonly [number, number];
-  /** Every so many days. */
+  /** The average number of days between occurrences. */
   readonly every: number;
-  /** Only where the mail is. */
+  /** If set, the event is logged only on a node that hosts an Exchange Virtual Server. */
   readonly byMail?: true;
 }
 
@@ -21,36 +21,36 @@ const system = { log: 'System', level: 'information', every: 1 } as const;
 const security = { source: 'Security', log: 'Security', level: 'successAudit', every: 1 } as const;
 const store = { log: 'Application', level: 'information', every: 1, byMail: true } as const;
 
-/** A day of a house in which nothing happens, in the order of the clock. */
+/** The events of a normal day, in approximate chronological order. */
 export const routines = [
-  // Nightly maintenance of the stores: defragmentation begins and ends (D-99).
+  // Nightly store maintenance: online defragmentation starts and finishes (D-99).
   { eventId: 700, source: 'ESE', ...store, minute: [60, 90] },
   { eventId: 701, source: 'ESE', ...store, minute: [180, 230] },
   { eventId: 1221, source: 'MSExchangeIS Mailbox Store', ...store, minute: [231, 232] },
-  // The early shift's round: a look at each server [GK].
+  // An administrator on the early shift logs on to check each server [GK].
   { eventId: 528, ...security, minute: [330, 340] },
   { eventId: 538, ...security, minute: [342, 350] },
   { eventId: 1704, source: 'SceCli', ...system, log: 'Application', minute: [300, 1000] }, // [GK]
   { eventId: 6013, source: 'EventLog', ...system, minute: [720, 720] }, // [GK]
-  // Somebody logged off and a program still held his settings: harmless, and looks as if it were not [GK].
+  // A program kept a user profile open at logoff. The warning looks serious but is harmless [GK].
   { eventId: 1517, source: 'Userenv', log: 'Application', level: 'warning', every: 6, minute: [480, 1080] },
-  // The full backup, and the logs that it has removed (D-26, D-28).
+  // The full backup and the resulting log truncation (D-26, D-28).
   { eventId: 210, source: 'ESE', ...store, minute: [1320, 1322] },
   { eventId: 213, source: 'ESE', ...store, minute: [1360, 1370] },
   { eventId: 224, source: 'ESE', ...store, minute: [1371, 1372] },
 ] as const satisfies readonly Routine[];
 
 const DAY = hours(24);
-/** Whoever built the cluster in a shorter time than this has read its logs as they grew. */
+/** Shorter histories get no routine events, because they represent a newly built cluster. */
 const LONG_PAST = 5 * DAY;
 
-/** Whether the logs of this house have ordinary days in them. */
+/** Whether the event history starts early enough for the logs to include routine events. */
 export const isWeeksOld = ({ events }: World): boolean => (events[0]?.at ?? 0) <= -LONG_PAST;
 
-/** A span in which Windows ran. */
+/** A period during which Windows was running. */
 export type Running = readonly [from: SimTime, to: SimTime];
 
-/** An entry of a day like any other. */
+/** An event log entry from normal operation. */
 export interface RoutineEvent extends Pick<Routine, 'eventId' | 'source' | 'log' | 'level'> {
   readonly id: string;
   readonly at: SimTime;
@@ -59,8 +59,8 @@ export interface RoutineEvent extends Pick<Routine, 'eventId' | 'source' | 'log'
 }
 
 /**
- * What a computer has written down on ordinary days, in a house that is older than its level. It follows from the world and
- * changes nothing in it.
+ * Generates a computer's routine event log entries for levels with a long history. The entries are derived
+ * from the world and do not modify it.
  */
 export function routineEvents(
   world: World,
@@ -94,7 +94,7 @@ export function routineEvents(
   return found;
 }
 
-/** Tells whether the group of a virtual server was online on the computer at an instant. */
+/** Returns a predicate that tests whether the node hosted an Exchange Virtual Server at a given time. */
 function mailTimes(world: World, node: string): (at: SimTime) => boolean {
   const groups = new Set(rows(world, 'evs').map(({ group }) => world.entities.group[group]?.name));
   const changes = world.events.flatMap(({ type, at, data }) =>

@@ -3,24 +3,24 @@ import type { DomainEvent } from '../core/domain-event.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
 
-/** States of a node's Cluster service in which it runs but answers nobody. */
+/** The state in which the Cluster service is running but unresponsive. */
 const SILENT = 'hung';
 const stopped: readonly string[] = ['stopped', 'waitingForRestart'];
 const membership: readonly string[] = ['up', 'paused', 'stopping'];
 
 /**
- * Follows the events to know when one node's Cluster service runs and can write into its log. An event that begins a run
- * counts from itself on ({@link before}), one that ends it up to itself ({@link after}); loss of power ends it at once.
+ * Tracks when a node's Cluster service can write to its log. Call {@link before} and {@link after} for each
+ * event, so that both startup and clean shutdown events are logged. A power loss ends logging immediately.
  */
 export class ServiceWatch {
   readonly node: string;
-  /** Whether the service can write now. */
+  /** Whether the service can currently write to its log. */
   writes: boolean;
-  /** Whether it is a member of a cluster, as opposed to on its way there. */
+  /** Whether the node has finished joining or forming a cluster. */
   isMember: boolean;
-  /** How often it was started up to now. */
+  /** The number of times that the service has started. */
   starts: number;
-  /** Nodes that a regroup has removed and that have not come back since. */
+  /** Nodes that were removed during a regroup and have not rejoined. */
   readonly removed = new Set<string>();
   private readonly device: string;
 
@@ -32,7 +32,7 @@ export class ServiceWatch {
     this.starts = this.isMember ? 1 : 0;
   }
 
-  /** Takes in what has to be known before the event is written down. */
+  /** Applies the state changes that take effect before the event is logged. */
   before(event: DomainEvent): void {
     if (this.isCrash(event)) this.end();
     else if (event.type === 'cluster.created' && event.data.node === this.node) this.begin(true);
@@ -45,7 +45,7 @@ export class ServiceWatch {
     else if (event.type === 'node.joined') this.removed.delete(event.data.node);
   }
 
-  /** Takes in what ends with the event. */
+  /** Applies the state changes that take effect after the event is logged. */
   after(event: DomainEvent): void {
     if (event.type === 'service.stopped' && event.data.node === this.node) this.end();
     else if (event.type === 'node.stateChanged' && event.data.node === this.node)
@@ -65,7 +65,7 @@ export class ServiceWatch {
     this.removed.clear();
   }
 
-  /** The service is gone without a word. */
+  /** Whether the event terminates the service before it can log anything. */
   private isCrash({ type, data }: DomainEvent): boolean {
     if (type === 'device.poweredOff') return data.device === this.device;
     if (type === 'service.stopped') return data.node === this.node && !data.orderly;
@@ -73,7 +73,10 @@ export class ServiceWatch {
   }
 }
 
-/** Whether the service ran before the first event: its first change tells; without one it is as it is now. */
+/**
+ * Whether the service was running before the first event. This is inferred from its first state change, or
+ * from its current state if it never changed.
+ */
 function ranAtStart(world: World, node: ComputerNode): boolean {
   for (const event of world.events) {
     if (event.type === 'cluster.created' && event.data.node === node.name) return false;

@@ -1,4 +1,4 @@
-/** Numbers of the resource states in cluster.log, by the name that events give them. */
+/** Resource state codes in cluster.log, keyed by the state names used in events. */
 const resourceCodes: Readonly<Record<string, number>> = {
   online: 2,
   offline: 3,
@@ -7,18 +7,18 @@ const resourceCodes: Readonly<Record<string, number>> = {
   offlinePending: 130,
 };
 
-/** Numbers of the node states in cluster.log (N-1 to N-4) by the state of the node's Cluster service; any other is no member: down. */
+/** Node state codes in cluster.log, keyed by Cluster service state (N-1 to N-4). Other states mean Down. */
 const nodeCodes: Readonly<Record<string, number>> = { up: 0, hung: 0, stopping: 0, paused: 2, joining: 3 };
 
 const UNKNOWN = -1;
 const DOWN = 1;
 
-/** The number that cluster.log gives a resource's state; -1 for one that it does not know (KB286052). */
+/** Returns the cluster.log code for a resource state, or -1 if the state is unknown (KB286052). */
 export function resourceStateCode(state: string): number {
   return resourceCodes[state] ?? UNKNOWN;
 }
 
-/** The number that cluster.log gives the state of a node whose Cluster service is in this state (KB286052). */
+/** Returns the cluster.log node state code for a Cluster service state (KB286052). */
 export function nodeStateCode(serviceState: string): number {
   return nodeCodes[serviceState] ?? DOWN;
 }

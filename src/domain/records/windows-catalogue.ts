@@ -1,23 +1,23 @@
 import type { DomainEventData, DomainEventType } from '../core/event-types.ts';
 import type { routines } from './routine-events.ts';
 
-/** The log of Event Viewer that holds an entry. */
+/** The name of a log in Event Viewer. */
 export type WindowsLog = 'System' | 'Application' | 'Security';
 
-/** Type column of Event Viewer. */
+/** The value of the Type column in Event Viewer. */
 export type WindowsEventLevel = 'information' | 'warning' | 'error' | 'successAudit';
 
-/** Whose log an entry goes into: the computer that a field of the data names, or the computer that a port belongs to. */
+/** The event data field that identifies which computer logs an entry. `port` selects the port's owner. */
 export type LoggedOn = 'node' | 'on' | 'to' | 'port';
 
-/** How Windows logs one type of domain event. */
+/** Describes a Windows event that is generated from a domain event. */
 export interface CatalogueEntry<T extends DomainEventType> {
   readonly eventId: number;
   readonly source: string;
   readonly log: WindowsLog;
   readonly level: WindowsEventLevel;
   readonly loggedOn: LoggedOn;
-  /** Only logged when this holds of the data. */
+  /** If present, the entry is logged only when this returns true for the event data. */
   readonly when?: (data: DomainEventData[T]) => boolean;
 }
 
@@ -35,9 +35,9 @@ const error = { level: 'error' } as const;
 const onNode = { loggedOn: 'node' } as const;
 const onMember = { loggedOn: 'on' } as const;
 
-/** Which Windows events the domain's events become (V-3 to V-73). A type that is missing here leaves no trace in Event Viewer. */
+/** Maps domain events to Windows events (V-3 to V-73). Unlisted types do not appear in Event Viewer. */
 const catalogue = {
-  // Windows itself
+  // Windows
   'computer.started': [
     { eventId: 6005, ...eventLog, ...information, ...onNode },
     { eventId: 6008, ...eventLog, ...error, ...onNode, when: (data) => data.unexpectedShutdown }, // V-58
@@ -50,7 +50,7 @@ const catalogue = {
   'link.down': [{ eventId: 4202, ...tcpip, ...information, loggedOn: 'port' }], // V-62
   'connection.addressConflict': [{ eventId: 4199, ...tcpip, ...error, ...onNode }], // V-54
   'volume.corrupted': [{ eventId: 55, source: 'Ntfs', log: 'System', ...error, ...onNode }], // V-57
-  // membership and quorum
+  // Membership and quorum
   'cluster.formed': [{ eventId: 1061, ...cluster, ...information, ...onNode }], // V-23
   'node.joined': [{ eventId: 1062, ...cluster, ...information, ...onNode }], // V-23
   'node.couldNotJoinOrForm': [{ eventId: 1009, ...cluster, ...error, ...onNode }], // V-3
@@ -98,14 +98,14 @@ const catalogue = {
     { eventId: 1009, ...cluster, ...error, ...onNode }, // V-3
     { eventId: 1063, ...cluster, ...information, ...onNode }, // V-23
   ],
-  // networks
+  // Networks
   'network.communicationLost': [{ eventId: 1123, ...cluster, ...warning, ...onMember }], // V-33
   'network.communicationRegained': [{ eventId: 1122, ...cluster, ...information, ...onMember }], // V-32
   'interface.unreachable': [{ eventId: 1126, ...cluster, ...warning, ...onMember }], // V-34
   'interface.failed': [{ eventId: 1127, ...cluster, ...error, ...onMember }], // V-35
   'network.down': [{ eventId: 1130, ...cluster, ...error, ...onMember }], // V-37
   'network.partitioned': [{ eventId: 1129, ...cluster, ...error, ...onMember }], // V-36
-  // resources and groups
+  // Resources and groups
   'monitor.died': [{ eventId: 1146, ...cluster, ...error, ...onNode }], // V-40
   'checkpoint.notRestored': [{ eventId: 1024, ...cluster, ...error, ...onNode }], // V-8
   'resource.duplicateName': [{ eventId: 1052, ...cluster, ...error, ...onNode }], // V-19
@@ -193,14 +193,14 @@ const catalogue = {
   ],
 } as const satisfies Catalogue;
 
-/** The catalogue by type of domain event. */
+/** The Windows event definitions, indexed by domain event type. */
 export const windowsCatalogue: Catalogue = catalogue;
 
 type KeyOfEntry<E> = E extends { source: infer S extends string; eventId: infer N extends number }
   ? `${S} ${N}`
   : never;
 
-/** Source and number of every Windows event that there is, for example `ClusSvc 1135`: one number can mean two things. */
+/** An event source and ID, such as `ClusSvc 1135`. The ID alone is not unique across sources. */
 export type WindowsEventKey = KeyOfEntry<
   (typeof catalogue)[keyof typeof catalogue][number] | (typeof routines)[number]
 >;

@@ -18,16 +18,16 @@ import {
 
 export type { WindowsEventKey, WindowsEventLevel, WindowsLog };
 
-/** A line of Event Viewer. */
+/** An entry in Event Viewer. */
 export interface WindowsEvent {
-  /** Unique and stable: the domain event's number and the Windows event's id. */
+  /** A unique, stable ID built from the domain event ID and the Windows event ID. */
   readonly id: string;
   readonly at: SimTime;
   readonly log: WindowsLog;
   readonly source: string;
   readonly eventId: number;
   readonly level: WindowsEventLevel;
-  /** What it tells of; the key of its text. */
+  /** The originating domain event type, used to look up the message. */
   readonly type: DomainEventType | 'routine';
   readonly params: Readonly<Record<string, string | number | boolean>>;
 }
@@ -35,7 +35,7 @@ export interface WindowsEvent {
 type AnyEntry = CatalogueEntry<DomainEventType>;
 type Data = Readonly<Record<string, string | number | boolean>>;
 
-/** What an event tells about Windows on this computer: it came, it went, or nothing. */
+/** Returns true if the event started Windows on this computer, false if it stopped it, or otherwise null. */
 function windowsChange(event: DomainEvent, node: string, device: string): boolean | null {
   if (event.type === 'computer.started') return event.data.node === node ? true : null;
   if (
@@ -49,7 +49,10 @@ function windowsChange(event: DomainEvent, node: string, device: string): boolea
   return null;
 }
 
-/** Whether Windows ran before the first event: its first end tells; without one it is as it is now. */
+/**
+ * Whether Windows was running before the first event. This is inferred from its first start or stop, or from
+ * its current state if there was neither.
+ */
 function ranAtStart(world: World, node: ComputerNode, device: string): boolean {
   for (const event of world.events) {
     if (event.type === 'device.poweredOn' && event.data.device === device) return false;
@@ -89,7 +92,7 @@ function toWindowsEvent(
   };
 }
 
-/** A silence that begins so soon after the end of a node is most likely that node's. In ms. */
+/** A communication failure within this period after a node fails is attributed to that node. */
 const SOON_MS = 60_000;
 const silences: readonly DomainEventType[] = [
   'network.communicationLost',
@@ -98,13 +101,13 @@ const silences: readonly DomainEventType[] = [
   'interface.failed',
 ];
 
-/** The other computer that has just gone, when the event is a silence that this would explain. */
+/** Returns `{ gone: nodeName }` if a recent node failure explains this communication failure event. */
 function goneBefore(event: DomainEvent, gone: DomainEvent | null): Data {
   if (gone === null || event.at - gone.at > SOON_MS || !silences.includes(event.type)) return {};
   return { gone: (gone.data as Data).node ?? '' };
 }
 
-/** What Event Viewer on this computer holds, oldest first. A computer whose Windows is down logs nothing. */
+/** Returns a computer's event log entries, oldest first. Nothing is logged while Windows is down. */
 export function windowsEvents(world: World, nodeName: string): readonly WindowsEvent[] {
   const node = nodeNamed(world, nodeName);
   if (node === undefined) return [];

@@ -2,10 +2,10 @@ import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { Account } from './world.ts';
 
-/** The password with which each Administrator of the room was set up, unless a level says otherwise. */
+/** The initial password of every simulated Administrator account, unless a level overrides it. */
 export const givenPassword = 'Passw0rd!';
 
-/** The account that each domain has from the start. */
+/** The domain's built-in Administrator account. */
 const administrator: Account = {
   id: 'acct:administrator',
   name: 'Administrator',
@@ -15,15 +15,15 @@ const administrator: Account = {
   mustChangePassword: false,
 };
 
-/** Whether it is the account that cannot be deleted. */
+/** Whether this is the built-in Administrator account, which cannot be deleted. */
 export const isBuiltIn = ({ id }: Account): boolean => id === administrator.id;
 
-/** All user accounts of the domain, in the order in which they were made. */
+/** Returns all domain user accounts in creation order. */
 export function accounts(world: World): readonly Account[] {
   const made = rows(world, 'account');
   return made.some(isBuiltIn) ? made : [administrator, ...made];
 }
 
-/** The user account with this logon name. */
+/** Finds a domain account by its logon name. */
 export const accountNamed = (world: World, name: string): Account | undefined =>
   accounts(world).find((account) => sameName(account.name, name));

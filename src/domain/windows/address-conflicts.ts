@@ -8,8 +8,8 @@ import { allPortals } from './iscsi.ts';
 import { addressesOf } from './teams.ts';
 
 /**
- * Who answers to the address already, except for the one that is to have it: a computer that runs, an array, the
- * controller, the router, or a resource that is online (V-16, V-54).
+ * Returns the name of the running computer, storage array, domain controller, gateway or online resource that
+ * uses an IP address, or null if there is none. Ignores the connection or port `except` (V-16, V-54).
  */
 export function addressHolder(world: World, address: string, except: NicId | PortId): string | null {
   if (address === '') return null;
@@ -34,7 +34,7 @@ export function addressHolder(world: World, address: string, except: NicId | Por
   return resource?.name ?? null;
 }
 
-/** Whether anything else on the network uses this address: another computer, the controller or another resource that is online (V-16). */
+/** Whether a computer, the gateway, an external host or another online resource uses the address (V-16). */
 export function addressInUse(world: World, address: string, exceptResource?: string): boolean {
   return (
     rows(world, 'nic').some((nic) => addressesOf(nic).includes(address)) ||

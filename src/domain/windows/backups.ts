@@ -3,37 +3,36 @@ import type { World } from '../core/world.ts';
 import { diskHolders, hasStoragePath } from './storage.ts';
 import type { BackupSet, ComputerNode } from './world.ts';
 
-/** Where nothing but a cartridge is needed: every other medium is the path of a file. */
+/** The media name for a tape backup. Any other media name is a file path. */
 export const tape = 'Tape';
 
-/** The path of a backup file: a drive, folders, a name. */
+/** Matches an absolute backup file path and captures its drive letter. */
 const filePath = /^([A-Z]):\\[^"*?<>|/:]*[^"*?<>|/:\\]$/i;
 
-/** Backups of a computer, oldest first. */
+/** Returns a computer's backup sets, oldest first. */
 export const backupsOf = (node: ComputerNode): readonly BackupSet[] => node.backups ?? [];
 
-/** A backup of a computer by its number. */
 export function backupNumbered(node: ComputerNode, number: number): BackupSet | undefined {
   return backupsOf(node).find((set) => set.number === number);
 }
 
-/** The newest set for Automated System Recovery, floppy or not. */
+/** Returns the latest Automated System Recovery (ASR) backup set, even if it has no floppy disk. */
 export function newestRecoverySet(node: ComputerNode): BackupSet | undefined {
   return backupsOf(node).findLast(({ backupKind }) => backupKind === 'asr');
 }
 
-/** Whether there is a set with both its halves. */
+/** Whether the computer has an ASR set that includes both the backup and the floppy disk. */
 export function hasRecoverySet(node: ComputerNode): boolean {
   return backupsOf(node).some(({ backupKind, floppy }) => backupKind === 'asr' && floppy);
 }
 
-/** The drive on which a medium is a file; null for a tape; undefined when it is neither. */
+/** Returns the drive letter of a backup file, null for tape, or undefined for an invalid media name. */
 export function driveOfMedia(media: string): string | null | undefined {
   if (media === tape) return null;
   return filePath.exec(media)?.[1]?.toUpperCase();
 }
 
-/** Whether a running Windows on this computer can write the medium: a tape, its own disk, or a shared disk that it holds. */
+/** Whether the computer can write a backup here: to tape, its system disk or a mounted shared disk. */
 export function canWriteMedia(world: World, node: ComputerNode, media: string): boolean {
   const drive = driveOfMedia(media);
   if (drive === undefined) return false;
@@ -42,7 +41,10 @@ export function canWriteMedia(world: World, node: ComputerNode, media: string): 
   return disk !== undefined && diskHolders(world, disk.id).includes(node.id);
 }
 
-/** Whether the medium can be read there. What lay on a disk that died is gone; a shared disk may be another's (L-41). */
+/**
+ * Whether the computer can read a backup set. Files on a failed system disk are lost, and a shared disk is
+ * unreadable while another node has it mounted (L-41).
+ */
 export function canReadMedia(world: World, node: ComputerNode, { media }: BackupSet): boolean {
   const drive = driveOfMedia(media);
   if (drive === null) return true;

@@ -3,25 +3,25 @@ import { nodeNamed } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode } from './world.ts';
 
-/** Clocks may differ by so much before Kerberos turns tickets down (F-31). */
+/** The maximum clock skew that Kerberos tolerates (F-31). */
 export const kerberosSkewMs = 300_000;
 
-/** How far the clock of a computer is ahead of the domain's; negative: behind. */
+/** Returns how many milliseconds a computer's clock is ahead of domain time (negative if behind). */
 export const clockOffset = ({ clockOffsetMs = 0 }: ComputerNode): number => clockOffsetMs;
 
-/** Whether Kerberos turns the computer down because of its clock (F-31). */
+/** Whether the computer's clock skew is large enough for Kerberos authentication to fail (F-31). */
 export function isSkewed(node: ComputerNode): boolean {
   return Math.abs(clockOffset(node)) > kerberosSkewMs;
 }
 
-/** What a refusal says of the clock: the computer and by how many minutes it is wrong, whole ones. */
+/** Returns the parameters for a clock skew error: the computer name and the skew in whole minutes. */
 export function skewParams(node: ComputerNode): { readonly node: string; readonly minutes: number } {
   return { node: node.name, minutes: Math.trunc(Math.abs(clockOffset(node)) / 60_000) };
 }
 
 const daySeconds = 86_400;
 
-/** Seconds since midnight of a time of day as people type it, `9:05` or `09:05:30`; null = it is none. */
+/** Parses a time such as `9:05` or `09:05:30` into seconds since midnight. Returns null if it is invalid. */
 export function secondsOfDay(text: string): number | null {
   const found = /^(\d{1,2}):(\d{1,2})(?::(\d{1,2}))?$/.exec(text.trim());
   if (found === null) return null;
@@ -29,7 +29,7 @@ export function secondsOfDay(text: string): number | null {
   return hours > 23 || minutes > 59 || seconds > 59 ? null : (hours * 60 + minutes) * 60 + seconds;
 }
 
-/** By how many seconds a clock that shows this time of day is ahead of the domain's, the shorter way round the dial. */
+/** Returns how many seconds the time of day `shown` is ahead of domain time, within ±12 hours. */
 export function secondsAhead({ startsAtMs, now }: World, shown: number): number {
   const right = Math.floor((startsAtMs + now) / 1000) % daySeconds;
   const ahead = (shown - right + daySeconds) % daySeconds;
@@ -37,8 +37,8 @@ export function secondsAhead({ startsAtMs, now }: World, shown: number): number 
 }
 
 /**
- * What the clock of a computer showed at an instant of the level, as a time of the level: what Windows writes beside its
- * events. Each setting of the clock tells what it was before.
+ * Returns a function that converts simulation time to the time on a computer's clock, which Windows uses for
+ * event timestamps. Past offsets are reconstructed from `clock.set` events.
  */
 function ownTime(world: World, name: string): (at: SimTime) => SimTime {
   const node = nodeNamed(world, name);
@@ -50,7 +50,7 @@ function ownTime(world: World, name: string): (at: SimTime) => SimTime {
   return (at) => ms(at + (changes.find((change) => at < change.at)?.before ?? now));
 }
 
-/** The same lines with the times that the computer's own clock showed. */
+/** Returns the log lines with their timestamps adjusted to the computer's clock. */
 export function byOwnClock<T extends { readonly at: SimTime }>(
   world: World,
   name: string,

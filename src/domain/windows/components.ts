@@ -1,6 +1,6 @@
 import type { ComputerNode, WindowsComponent } from './world.ts';
 
-/** Windows components that Exchange Setup asks for, in the order in which it names them (E-33). */
+/** The Windows components that Exchange Setup requires, in the order in which it lists them (E-33). */
 export const windowsComponents = [
   'dotNet',
   'aspNet',
@@ -9,18 +9,18 @@ export const windowsComponents = [
   'nntp',
 ] as const satisfies readonly WindowsComponent[];
 
-/** What a component cannot do without; the wizard ticks it along. */
+/** Each component's dependencies, which the wizard selects automatically. */
 const needs: Readonly<Partial<Record<WindowsComponent, readonly WindowsComponent[]>>> = {
   aspNet: ['dotNet', 'www'],
 };
 
-/** The chosen components and those that they cannot do without, in the order of the list. */
+/** Returns the selected components and their dependencies, in `windowsComponents` order. */
 export function withNeededComponents(chosen: readonly WindowsComponent[]): readonly WindowsComponent[] {
   const wanted = new Set(chosen.flatMap((component) => [component, ...(needs[component] ?? [])]));
   return windowsComponents.filter((component) => wanted.has(component));
 }
 
-/** What of a choice is not on the computer yet, with what it cannot do without. */
+/** Returns the selected components and dependencies that are not installed yet. */
 export function componentsToInstall(
   node: ComputerNode,
   chosen: readonly WindowsComponent[],
@@ -28,12 +28,12 @@ export function componentsToInstall(
   return withNeededComponents(chosen).filter((component) => !node.windowsComponents.includes(component));
 }
 
-/** Components that Exchange Setup does not find on a computer (E-33). */
+/** Returns the Windows components that Exchange Setup requires but the computer lacks (E-33). */
 export function missingForExchange(node: ComputerNode): readonly WindowsComponent[] {
   return componentsToInstall(node, windowsComponents);
 }
 
-/** Whether the process of the Internet Information Services runs here: each of its services brings it along. */
+/** Whether any Internet Information Services (IIS) service is installed, so that its process runs. */
 export function hasInternetServices({ windowsComponents: installed }: ComputerNode): boolean {
   return installed.some((component) => component === 'www' || component === 'smtp' || component === 'nntp');
 }

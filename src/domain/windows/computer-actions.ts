@@ -19,30 +19,33 @@ import { addressConflict } from './network.ts';
 import { tellLink } from './team-building.ts';
 import type { ComputerNode } from './world.ts';
 
-/** An effect that is about the computer of the chart. */
+/** Wraps an effect so that it receives the computer to which the statechart belongs. */
 const onComputer =
   (run: (tx: Tx, node: ComputerNode, params: Readonly<Record<string, unknown>>) => void): Effect =>
   (tx, chartId, params) =>
     run(tx, tx.get('node', nodeOfChart(chartId)), params);
 
-/** L-46: a computer that joined a domain is a member of it from its next start on. */
+/** Completes a pending domain join when Windows starts (L-46). */
 function enterDomain(tx: Tx, node: ComputerNode): void {
   const { domainAfterRestart: domain, ...rest } = node;
   if (domain !== undefined) tx.put('node', node.id, { ...rest, domain });
 }
 
-/** A service pack that was installed is what Windows starts with from now on. */
+/** Activates a service pack that was waiting for a restart. */
 function enterServicePack(tx: Tx, id: NodeId): void {
   const { servicePackAfterRestart: servicePack, ...rest } = tx.get('node', id);
   if (servicePack !== undefined) tx.put('node', id, { ...rest, servicePack });
 }
 
-/** Nobody is logged on where somebody has logged off before; elsewhere Windows logs the Administrator on by itself. */
+/**
+ * Requires an interactive logon if a user has ever logged off. Otherwise, Windows logs on automatically as
+ * Administrator.
+ */
 function awaitLogon(tx: Tx, { id, loggedOn }: ComputerNode): void {
   if (loggedOn != null) tx.patch('node', id, { loggedOn: null });
 }
 
-/** T-18: Windows logs on to the persistent targets again, and knows nothing of the others. */
+/** Reconnects persistent iSCSI targets at startup and discards the others (T-18). */
 function restoreTargets(tx: Tx, { id, iscsi }: ComputerNode): void {
   if (iscsi === undefined) return;
   const targets = iscsi.targets
@@ -73,24 +76,24 @@ function stopped(tx: Tx, node: ComputerNode): void {
   tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: true });
 }
 
-/** Windows is gone without a word: what ran on it is lost. */
+/** Fails running jobs and notifies the Cluster service after Windows stops unexpectedly. */
 function lost(tx: Tx, node: ComputerNode): void {
   failJobsOf(tx, node);
   tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: false });
 }
 
-/** Setup restarts the server from the CD: Windows ends in order, Setup works on. */
+/** Shuts down Windows cleanly to boot from the CD. The Setup job keeps running. */
 function leftForSetup(tx: Tx, node: ComputerNode): void {
   tx.emit('computer.shutDown', node.id, { node: node.name });
   tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: true });
 }
 
-/** The BIOS keeps a server off after it lost its power, until somebody presses the button. */
+/** After a power loss, the BIOS keeps the server off until the power button is pressed. */
 function switchOff(tx: Tx, node: ComputerNode): void {
   if (tx.get('device', node.device).switchedOn) tx.patch('device', node.device, { switchedOn: false });
 }
 
-/** What the named actions of a computer do. */
+/** Implements the named actions of `computerMachine`. */
 const computerEffects: Readonly<Record<string, Effect>> = {
   started: onComputer(started),
   stopping: onComputer((tx, node) => tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPING' })),
@@ -114,7 +117,7 @@ function tellComputer(tx: Tx, chartId: string, type: 'POWER_ON' | 'POWER_LOST'):
   if (computer !== undefined) tx.ask(`computer:${computer.id}`, { type });
 }
 
-/** What the named actions of a device's power do. */
+/** Implements the named actions of `powerMachine`. */
 const powerEffects: Readonly<Record<string, Effect>> = {
   poweredOn: (tx, chartId) => {
     const device = tx.get('device', deviceOfChart(chartId));
@@ -128,7 +131,7 @@ const powerEffects: Readonly<Record<string, Effect>> = {
   },
 };
 
-/** What the named actions of a socket's link do. */
+/** Implements the named actions of `linkMachine`. */
 const linkEffects: Readonly<Record<string, Effect>> = {
   linkUp: (tx, chartId) => {
     const port = portOfChart(chartId);
@@ -142,15 +145,12 @@ const linkEffects: Readonly<Record<string, Effect>> = {
   },
 };
 
-/** A computer's machine with its facts and effects. */
 export const computerSpec: MachineSpec = {
   machine: computerMachine,
   facts: (world, chartId) => ({ ...computerFacts(world, chartId) }),
   effects: computerEffects,
 };
 
-/** A device's power with its facts and effects. */
 export const powerSpec: MachineSpec = { machine: powerMachine, facts: powerFacts, effects: powerEffects };
 
-/** A socket's link with its facts and effects. */
 export const linkSpec: MachineSpec = { machine: linkMachine, facts: linkFacts, effects: linkEffects };

@@ -3,14 +3,14 @@ import type { World } from '../core/world.ts';
 import { isDeviceOn, portLink } from '../hardware/devices.ts';
 import type { ComputerFacts } from './computer-machine.ts';
 
-/** The computer of a chart `computer:<node id>`. */
+/** Extracts the node ID from the statechart ID `computer:<node id>`. */
 export const nodeOfChart = (chartId: string): NodeId => chartId.slice('computer:'.length) as NodeId;
-/** The device of a chart `device:<device id>`. */
+/** Extracts the device ID from the statechart ID `device:<device id>`. */
 export const deviceOfChart = (chartId: string): DeviceId => chartId.slice('device:'.length) as DeviceId;
-/** The socket of a chart `port:<port id>`. */
+/** Extracts the port ID from the statechart ID `port:<port id>`. */
 export const portOfChart = (chartId: string): PortId => chartId.slice('port:'.length) as PortId;
 
-/** Facts for a computer's events, as they are on delivery. */
+/** Computes the guard inputs for a computer's state machine when an event is delivered. */
 export function computerFacts(world: World, chartId: string): ComputerFacts {
   const node = world.entities.node[nodeOfChart(chartId)];
   return {
@@ -20,12 +20,12 @@ export function computerFacts(world: World, chartId: string): ComputerFacts {
   };
 }
 
-/** Whether the device really is on now. */
+/** Computes the power state machine's guard input: whether the device is currently on. */
 export function powerFacts(world: World, chartId: string): { readonly live: boolean } {
   return { live: isDeviceOn(world, deviceOfChart(chartId)) };
 }
 
-/** Whether the socket really has a link now. */
+/** Computes the link state machine's guard input: whether the port currently has a link. */
 export function linkFacts(world: World, chartId: string): { readonly live: boolean } {
   return { live: portLink(world, portOfChart(chartId)) === 'up' };
 }

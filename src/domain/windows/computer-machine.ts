@@ -1,18 +1,19 @@
 import { assign, setup } from 'xstate';
 
-/** Facts about a computer at the instant of an event. */
+/** The computer state that guards can read when an event is delivered. */
 export interface ComputerFacts {
-  /** Its server is fed, switched on and whole. */
+  /** Whether the server has power, is switched on and is not broken. */
   readonly deviceOn: boolean;
-  /** There is a Windows on its disk that can be started. */
+  /** False if the system disk has failed or is a blank replacement. */
   readonly bootable: boolean;
-  /** No Windows is installed: the server starts from the CD. */
+  /** True if Windows is not installed, in which case the server boots from CD. */
   readonly bare: boolean;
 }
 
 /**
- * Events of a computer. `POWER_ON` and `POWER_LOST` come from the wiring, the others from people, Windows and faults.
- * `SYSTEM_LOST`: the disk with Windows is gone. `SETUP`, `SETUP_DONE`: Windows or a recovery from the CD.
+ * An event for the computer state machine. The wiring raises `POWER_ON` and `POWER_LOST`. Users, Windows and
+ * faults raise the others. `SYSTEM_LOST` reports a system disk failure. `SETUP` and `SETUP_DONE` mark the
+ * start and end of an installation or recovery from CD.
  */
 export type ComputerEvent = {
   readonly type:
@@ -27,7 +28,10 @@ export type ComputerEvent = {
   readonly facts: ComputerFacts;
 };
 
-/** `restart`: the shutdown under way ends in a boot. `unclean`: Windows last ended without a shutdown. */
+/**
+ * `restart` means that a boot follows the current shutdown. `unclean` means that Windows last stopped
+ * unexpectedly.
+ */
 export interface ComputerContext {
   readonly startsRunning: boolean;
   readonly startsBare?: boolean;
@@ -35,7 +39,10 @@ export interface ComputerContext {
   readonly unclean: boolean;
 }
 
-/** Windows on one server. After a loss of power it stays off until somebody presses the button (BIOS default). */
+/**
+ * Models the Windows lifecycle on one server. After a power loss, the server stays off until its power button
+ * is pressed (the BIOS default).
+ */
 export const computerMachine = setup({
   types: {
     context: {} as ComputerContext,
@@ -76,7 +83,7 @@ export const computerMachine = setup({
   }),
   initial: 'new',
   states: {
-    /** Left at once: a level may begin with servers that already run. */
+    /** A transient state that lets a level start with servers already running. */
     new: {
       always: [
         { guard: 'startsBare', target: 'setup' },
@@ -137,15 +144,15 @@ export const computerMachine = setup({
         POWER_LOST: { target: 'off', actions: ['switchOff', 'died', 'markUnclean'] },
       },
     },
-    /** The lamps are lit, nobody answers: only the button, held, helps. */
+    /** The server is on but unresponsive. It must be forced off, for example by holding the power button. */
     hung: {
       on: { POWER_LOST: { target: 'off', actions: ['switchOff', 'died'] } },
     },
-    /** The BIOS finds nothing to start: only the CD helps. */
+    /** The BIOS found no operating system, so the server can boot only from CD. */
     noSystem: {
       on: { SETUP: 'setup', POWER_LOST: { target: 'off', actions: 'switchOff' } },
     },
-    /** Setup or a recovery waits for answers or works from the CD; it ends in the first start of what it has put on the disk. */
+    /** Setup or recovery is running from CD or waiting for input. The installed system boots afterward. */
     setup: {
       on: {
         SETUP_DONE: { target: 'starting', actions: 'markClean' },

@@ -5,7 +5,7 @@ import { hasPower, isDeviceOn, portLink } from '../hardware/devices.ts';
 import type { PortLink } from '../hardware/wiring-types.ts';
 import { computerOn, computerState } from './computers.ts';
 
-/** What the lamps on a device's front tell. */
+/** The status indicated by a device's front-panel LEDs. */
 export type DeviceStatus =
   | 'on'
   | 'off'
@@ -17,10 +17,10 @@ export type DeviceStatus =
   | 'noSystem'
   | 'setup';
 
-/** How a cable stands at a port: as its lamp, and when that is dark, whether one end merely rests or lacks power. */
+/** A port's link state, with extra values for a device at either end that is off or has no power. */
 export type LineState = PortLink | 'off' | 'noPower';
 
-/** Tells a cable that waits for a device to be switched on from one that something is wrong with. */
+/** Returns the status of the cable at a port, distinguishing a powered-off device from a failed link. */
 export function lineState(world: World, port: PortId): LineState {
   const link = portLink(world, port);
   const cable = cableAt(world, port);
@@ -31,7 +31,7 @@ export function lineState(world: World, port: PortId): LineState {
   return (['noPower', 'off'] as const).find((state) => states.includes(state)) ?? link;
 }
 
-/** What a device shows: power first, then what runs on it. */
+/** Returns the status to display for a device. Hardware and power states take precedence over Windows. */
 export function deviceStatus(world: World, device: DeviceId): DeviceStatus {
   const row = world.entities.device[device];
   if (row === undefined) return 'off';

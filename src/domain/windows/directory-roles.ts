@@ -1,6 +1,9 @@
 import type { EvsId } from '../core/ids.ts';
 
-/** What one server of the organization does for the others, so that another must do it before the server is removed (E-68). `publicFolders`: its public folder store has the content. */
+/**
+ * An Exchange role that must be transferred before its server can be removed (E-68). `publicFolders` means
+ * that the server's public folder store holds the content.
+ */
 export type ServerRole =
   | 'routingGroupMaster'
   | 'bridgehead'
@@ -8,10 +11,10 @@ export type ServerRole =
   | 'postmaster'
   | 'publicFolders';
 
-/** Who has a role, once somebody has given it away. */
+/** Records the server to which a role has been transferred. */
 export interface RoleHolder {
   readonly role: ServerRole;
   readonly server: EvsId;
-  /** Of which routing group it is the master or the bridgehead; absent for the roles that the organization has once. */
+  /** The routing group of a master or bridgehead. Absent for organization-wide roles. */
   readonly routingGroup?: string;
 }

@@ -1,9 +1,9 @@
 import type { WindowsEdition } from './world.ts';
 
-/** L-1 to L-4: Enterprise and Datacenter have a Cluster service, Standard and Web have none. */
+/** Only Enterprise Edition and Datacenter Edition include the Cluster service (L-1 to L-4). */
 export function canCluster(edition: WindowsEdition | 'none'): boolean {
   return edition === 'enterprise' || edition === 'datacenter';
 }
 
-/** All of them, for schemas. */
+/** All Windows editions, for use in schemas. */
 export const windowsEditions = ['standard', 'web', 'enterprise', 'datacenter'] as const;

@@ -2,12 +2,12 @@ import type { Tx } from '../core/tx.ts';
 import { runningJobs } from './computers.ts';
 import type { ComputerNode, Job } from './world.ts';
 
-/** Work that was going on at a computer ends with its Windows, and does not go on after a restart. */
+/** Fails a computer's running jobs when Windows stops. They do not resume after a restart. */
 export function failJobsOf(tx: Tx, node: ComputerNode): void {
   for (const job of runningJobs(tx.world, node)) failJob(tx, job, 'computerStopped');
 }
 
-/** Work ends before its time and leaves nothing behind. */
+/** Aborts a job without applying its result. */
 export function failJob(tx: Tx, job: Job, reason: 'computerStopped' | 'cancelled'): void {
   tx.patch('job', job.id, { state: 'failed' });
   const queue = tx.world.queue.filter((item) => item.to !== 'jobs' || item.event.job !== job.id);

@@ -4,27 +4,30 @@ import type { Tx } from '../core/tx.ts';
 import type { Device } from '../hardware/world.ts';
 import type { ComputerNode, Nic, WindowsComponent, WindowsEdition } from './world.ts';
 
-/** A Windows computer that runs on a server of the room. */
+/** The initial configuration of a Windows computer. */
 export interface ComputerSetup {
   readonly name: string;
-  /** Name of its device. */
+  /** The name of the server device on which it runs. */
   readonly device: string;
-  /** `none`: Windows has yet to be installed. */
+  /** `none` if Windows is not installed yet. */
   readonly edition: WindowsEdition | 'none';
   readonly windowsComponents: readonly WindowsComponent[];
-  /** How far its clock is ahead of the domain's in ms, negative: behind; absent = it is right. */
+  /** How far the clock is ahead of domain time (negative if behind). Defaults to 0. */
   readonly clockOffsetMs?: number;
-  /** Windows is a member of no domain yet. */
+  /** True if the computer has not joined a domain. */
   readonly outsideDomain?: boolean;
 }
 
-/** A connection as Windows finds it: named after its place among the adapters, waiting for DHCP, which gives nothing here (W-29). */
+/**
+ * Returns the default settings for a newly detected adapter. The connection uses DHCP but gets no address,
+ * because the simulation has no DHCP server (W-29).
+ */
 export function freshConnection(index: number): Omit<Nic, 'id' | 'node' | 'port'> {
   const name = index === 0 ? 'Local Area Connection' : `Local Area Connection ${index + 1}`;
   return { name, address: '', mask: '', gateway: '', dns: [], registerInDns: true, netbios: true };
 }
 
-/** The connection that Windows finds for a network adapter. */
+/** Adds a connection with default settings for a network adapter. */
 export function addNic(tx: Tx, computer: string, port: PortId): void {
   const node = nodeId(computer);
   const taken = rows(tx.world, 'nic').flatMap((nic) => (nic.node === node ? [nic.name] : []));
@@ -33,14 +36,14 @@ export function addNic(tx: Tx, computer: string, port: PortId): void {
   tx.put('nic', nicId(port), { id: nicId(port), node, port, ...freshConnection(index) });
 }
 
-/** The connections of a Windows that has just been installed, one for each adapter: nothing is set on them. */
+/** Creates an unconfigured connection for each adapter, as after a clean installation. */
 export function putFreshConnections(tx: Tx, node: NodeId, device: Device): void {
   const lanPorts = device.ports.filter((port) => tx.get('port', port).portKind === 'rj45');
   for (const [index, port] of lanPorts.entries())
     tx.put('nic', nicId(port), { id: nicId(port), node, port, ...freshConnection(index) });
 }
 
-/** A computer that is in no cluster and has no Exchange. */
+/** Default fields for a computer without cluster membership or Exchange. */
 const untouched = {
   clusterMember: false,
   nodeNumber: null,
@@ -52,7 +55,7 @@ const untouched = {
   exchange: null,
 } as const satisfies Partial<ComputerNode>;
 
-/** The system drive of a computer after Setup has formatted it: nothing of what was installed or set is left; backups lie elsewhere. */
+/** Erases all software and settings when Setup formats the system drive. Backups are preserved. */
 export function wipeComputer(tx: Tx, { id, device, name, backups, clockOffsetMs }: ComputerNode): void {
   tx.put('node', id, {
     id,
@@ -68,7 +71,7 @@ export function wipeComputer(tx: Tx, { id, device, name, backups, clockOffsetMs 
   putFreshConnections(tx, id, tx.get('device', device));
 }
 
-/** Windows on a server, with a connection for each of its network adapters; in no cluster. */
+/** Adds a nonclustered Windows computer, with one connection for each network adapter. */
 export function addComputer(
   tx: Tx,
   computer: Omit<ComputerSetup, 'outsideDomain'> & { readonly domain: string | null },

@@ -9,7 +9,7 @@ import { nicWorks } from './network.ts';
 import { wireOf } from './teams.ts';
 import type { ComputerNode, Nic } from './world.ts';
 
-/** An iSCSI port of an array, at which its disks are to be had over the LAN (T-18). */
+/** An iSCSI port through which a storage array provides its disks over the LAN (T-18). */
 export interface IscsiPortal {
   readonly port: PortId;
   readonly array: DeviceId;
@@ -17,10 +17,10 @@ export interface IscsiPortal {
   readonly mask: string;
 }
 
-/** The subnets in which the ports of an array wait when it leaves the factory, one for each. */
+/** The third octet of the first port's factory default address. Each later port uses the next subnet. */
 const factorySubnet = 130;
 
-/** The iSCSI ports of a device, in panel order; none where it is no array or has none. */
+/** Returns a storage array's iSCSI ports in panel order, or an empty list for any other device. */
 export function portalsOf(world: World, array: DeviceId): readonly IscsiPortal[] {
   const device = world.entities.device[array];
   if (device?.deviceKind !== 'storageArray') return [];
@@ -35,12 +35,12 @@ export function portalsOf(world: World, array: DeviceId): readonly IscsiPortal[]
   }));
 }
 
-/** Every iSCSI port of the room. */
+/** Returns the iSCSI ports of all storage arrays. */
 export function allPortals(world: World): readonly IscsiPortal[] {
   return rows(world, 'device').flatMap(({ id }) => portalsOf(world, id));
 }
 
-/** Two that bear one address on one wire are in each other's way: the earlier one answers. */
+/** Whether the portal responds. If two portals on a segment share an address, only the first one does. */
 function isHeard(world: World, portal: IscsiPortal): boolean {
   const wire = lanSegment(world, portal.port);
   const first = allPortals(world).find(
@@ -49,7 +49,7 @@ function isHeard(world: World, portal: IscsiPortal): boolean {
   return wire !== null && first?.port === portal.port;
 }
 
-/** The connections of a computer from which the portal answers: they work, on one wire and in one subnet with it. */
+/** Returns the computer's working connections that are on the portal's segment and subnet. */
 function nicsTo(world: World, node: ComputerNode, portal: IscsiPortal): readonly Nic[] {
   if (!isHeard(world, portal)) return [];
   const wire = lanSegment(world, portal.port);
@@ -63,22 +63,22 @@ function nicsTo(world: World, node: ComputerNode, portal: IscsiPortal): readonly
   );
 }
 
-/** The portals of an array that answer this computer. */
+/** Returns the portals of a storage array that the computer can reach. */
 export function reachedPortals(world: World, node: NodeId, array: DeviceId): readonly IscsiPortal[] {
   const computer = world.entities.node[node];
   if (computer === undefined) return [];
   return portalsOf(world, array).filter((portal) => nicsTo(world, computer, portal).length > 0);
 }
 
-/** The computer's initiator as it is set; one that knows nothing where nobody has touched it. */
+/** Returns the computer's initiator configuration, which is empty by default. */
 export const initiatorOf = ({ iscsi = { portals: [], targets: [] } }: ComputerNode): IscsiInitiator => iscsi;
 
-/** What the initiator has with this array; undefined before it was ever logged on. */
+/** Returns the initiator's entry for a storage array, if it is logged on or persistent. */
 export function iscsiTarget(node: ComputerNode, array: DeviceId): IscsiTarget | undefined {
   return initiatorOf(node).targets.find((target) => target.array === array);
 }
 
-/** The arrays of which a portal that was added tells: each tells of itself, whichever of its portals is asked. */
+/** Returns the storage arrays that the initiator has discovered. Any of an array's portals reveals it. */
 export function knownTargets(world: World, node: ComputerNode): readonly DeviceId[] {
   const { portals, targets } = initiatorOf(node);
   return rows(world, 'device').flatMap(({ id }) => {
@@ -87,7 +87,10 @@ export function knownTargets(world: World, node: ComputerNode): readonly DeviceI
   });
 }
 
-/** Ways by which a logged-on initiator reaches the array: as many as there are portals that answer, and connections to reach them by (T-18). */
+/**
+ * Counts the paths from a logged-on initiator to a storage array. This is the smaller of the number of
+ * reachable portals and the number of connections that reach them (T-18).
+ */
 export function iscsiPathCount(world: World, node: NodeId, array: DeviceId): number {
   const computer = world.entities.node[node];
   if (computer === undefined || iscsiTarget(computer, array)?.loggedOn !== true) return 0;
@@ -96,9 +99,9 @@ export function iscsiPathCount(world: World, node: NodeId, array: DeviceId): num
   return Math.min(nics.size, ways.filter((way) => way.length > 0).length);
 }
 
-/** How a target is called: every array bears the name of its device in its own. */
+/** Returns a storage array's iSCSI qualified name (IQN), which is based on its device name. */
 export const targetName = (array: string): string => `iqn.2003-01.com.example:${array.toLowerCase()}`;
 
-/** How the initiator of a computer is called: after its full name. */
+/** Returns an initiator's iSCSI qualified name (IQN), which is based on the full computer name. */
 export const initiatorName = ({ name, domain }: ComputerNode): string =>
   `iqn.1991-05.com.microsoft:${[name, ...(domain === null ? [] : [domain])].join('.').toLowerCase()}`;

@@ -3,7 +3,7 @@ import type { JobId, NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import type { Job, JobKind, JobPayloads, JobStep } from './world.ts';
 
-/** Begins long work at a computer: its steps share the time evenly, its result comes when it ends. */
+/** Starts a long-running job on a computer. Its steps take equal time, and its result applies at the end. */
 export function startJob<K extends JobKind>(
   tx: Tx,
   jobKind: K,

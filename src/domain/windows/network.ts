@@ -10,23 +10,29 @@ import type { Nic } from './world.ts';
 
 export { isValidAddress, isValidMask, networkAddress } from '../core/addresses.ts';
 
-/** Whether Windows still answers on the wire: up, or on its way down. A hung computer has a link and no voice. */
+/**
+ * Whether Windows responds on the network, which it does while running or shutting down. A hung computer has
+ * a link but does not respond.
+ */
 export function windowsAlive(world: World, node: NodeId): boolean {
   const state = computerState(world, node);
   return state === 'running' || state === 'shuttingDown';
 }
 
-/** Whether the adapter has a link that Windows uses: Network Connections shows it without the red cross, and not greyed. */
+/** Whether the connection is enabled and has a link. */
 export function nicLinked(world: World, nic: Nic): boolean {
   return nic.disabled !== true && portLink(world, livePort(world, nic)) === 'up';
 }
 
-/** The other connection that already uses this one's address on the same wire; Windows then disables this one (V-54). The earlier row wins. */
+/**
+ * Finds an earlier connection with the same IP address on the same segment. Windows disables the later
+ * connection in a conflict (V-54).
+ */
 export function addressConflict(world: World, nic: Nic): Nic | null {
   if (nic.address === '') return null;
   for (const other of rows(world, 'nic')) {
     if (other.id === nic.id) return null;
-    // Two equal addresses are rare and quickly seen; only for them is it worth following the cables.
+    // Compare addresses first, because duplicates are rare and tracing cables costs more.
     if (other.address !== nic.address || other.disabled === true || !windowsAlive(world, other.node))
       continue;
     if (nicLinked(world, nic) && wireOf(world, other) === wireOf(world, nic)) return other;
@@ -34,7 +40,7 @@ export function addressConflict(world: World, nic: Nic): Nic | null {
   return null;
 }
 
-/** Whether TCP/IP works on the connection: link, Windows up, a static address that nobody else has. */
+/** Whether TCP/IP works, which requires a link, a responsive computer and a unique static address. */
 export function nicWorks(world: World, nic: Nic): boolean {
   return (
     nicLinked(world, nic) &&
@@ -44,13 +50,16 @@ export function nicWorks(world: World, nic: Nic): boolean {
   );
 }
 
-/** Hosts of a cluster in unicast mode have one hardware address: none sends anything to the others over these adapters (B-18, J-5). */
+/** In unicast mode, NLB adapters share a MAC address and cannot communicate with each other (B-18, J-5). */
 function shareHardwareAddress({ nlb }: World, a: Nic, b: Nic): boolean {
   if (nlb?.mode !== 'unicast' || a.id === b.id) return false;
   return [a, b].every(({ id }) => nlb.hosts.some(({ nic }) => nic === id));
 }
 
-/** Whether two connections hear each other: both work, one segment, one subnet from either side. No router stands between (W-26, W-40). */
+/**
+ * Whether two connections can communicate. Both must be operational and on the same segment, and each must be
+ * in the other's subnet. There is no routing between them (W-26, W-40).
+ */
 export function nicsReachEachOther(world: World, a: Nic, b: Nic): boolean {
   return (
     nicWorks(world, a) &&
@@ -62,7 +71,7 @@ export function nicsReachEachOther(world: World, a: Nic, b: Nic): boolean {
   );
 }
 
-/** The segments in which the domain controller can be heard; none while it is off. */
+/** Returns the segments connected to the domain controller, or an empty list if it is off. */
 export function directorySegments(world: World): readonly string[] {
   const { on, segment } = wiringGraph(world);
   const controller = world.entities.device[world.directory.controller];
@@ -70,7 +79,7 @@ export function directorySegments(world: World): readonly string[] {
   return controller.ports.map((port) => segment.get(port)).filter((name) => name !== undefined);
 }
 
-/** Whether the connection has a way to the domain controller: same wire, same subnet. */
+/** Whether the connection is operational and on the domain controller's segment and subnet. */
 export function nicReachesDirectory(world: World, nic: Nic): boolean {
   const segment = wireOf(world, nic);
   return (
@@ -81,19 +90,22 @@ export function nicReachesDirectory(world: World, nic: Nic): boolean {
   );
 }
 
-/** Whether some connection of the computer names the controller, which is the DNS server, as DNS server (L-46). */
+/** Whether any of the computer's connections uses the domain controller as a DNS server (L-46). */
 export function asksDirectoryDns(world: World, node: NodeId): boolean {
   const { controllerAddress } = world.directory;
   return rows(world, 'nic').some((nic) => nic.node === node && nic.dns.includes(controllerAddress));
 }
 
-/** Whether the computer can log on to the domain: it finds the controller by DNS and a connection leads there. */
+/** Whether the computer can locate the domain controller through DNS and connect to it. */
 export function reachesDirectory(world: World, node: NodeId): boolean {
   if (!asksDirectoryDns(world, node)) return false;
   return rows(world, 'nic').some((nic) => nic.node === node && nicReachesDirectory(world, nic));
 }
 
-/** Whether the mail users can talk to addresses on this connection: it works on the public subnet, in a segment with the uplink (L-63). */
+/**
+ * Whether mail users can reach this connection. It must be operational, on the public subnet and on a segment
+ * with an uplink (L-63).
+ */
 export function reachesUsers(world: World, nic: Nic): boolean {
   const segment = wireOf(world, nic);
   return (

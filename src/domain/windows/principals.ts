@@ -1,13 +1,15 @@
-/** Groups of the domain whose members administer it. */
+/** The domain's administrator groups. */
 export const domainGroups = ['Domain Admins', 'Enterprise Admins', 'Schema Admins'] as const;
 
-/** One of them. */
 export type DomainGroup = (typeof domainGroups)[number];
 
-/** The local group of each computer whose members administer that computer. */
+/** The name of the local administrator group on every computer. */
 export const localAdministratorsGroup = 'Administrators';
 
-/** Rights that Local Security Policy assigns here: those of L-48 and the two that only some builds ask for. */
+/**
+ * The user rights available in Local Security Policy: those that the Cluster service requires (L-48), plus
+ * two that only some builds require.
+ */
 export const userRights = [
   'actAsSystem',
   'adjustMemoryQuotas',
@@ -19,16 +21,14 @@ export const userRights = [
   'restoreFiles',
 ] as const;
 
-/** One of them. */
 export type UserRight = (typeof userRights)[number];
 
-/** What somebody may do in the Exchange organisation, most first (E-35). */
+/** Administrative roles in the Exchange organization, from most to least privileged (E-35). */
 export const exchangeRoles = ['fullAdministrator', 'administrator', 'viewOnly'] as const;
 
-/** One of them. */
 export type ExchangeRole = (typeof exchangeRoles)[number];
 
-/** A role in the organisation, and who has it: an account or a group of the domain. */
+/** An Exchange administrative role granted to a domain account or group. */
 export interface ExchangeDelegation {
   readonly account: string;
   readonly role: ExchangeRole;

@@ -1,23 +1,23 @@
 import type { ResourceId } from '../core/ids.ts';
 
-/** Types of registry values that this room knows; the data of each is kept as text. */
+/** The supported registry value types. All data is stored as text. */
 export type RegistryValueType = 'REG_SZ' | 'REG_EXPAND_SZ' | 'REG_MULTI_SZ' | 'REG_DWORD';
 
-/** A value of a computer's registry. A key is there as long as it or a key below it has a value. */
+/** A registry value. Keys are implicit: a key exists if it or one of its subkeys has a value. */
 export interface RegistryValue {
-  /** Path below HKEY_LOCAL_MACHINE, for example `Software\Vendor\App`. */
+  /** The path relative to HKEY_LOCAL_MACHINE, such as `Software\Vendor\App`. */
   readonly key: string;
-  /** Empty = the key's default value. */
+  /** Empty for the key's default value. */
   readonly name: string;
   readonly valueType: RegistryValueType;
   readonly data: string;
 }
 
-/** What the quorum holds of a checkpointed key: the key with everything below it as last saved, its `.cpt` file (Q-9, R-59). */
+/** The last saved copy of a registry key and its subkeys: a `.cpt` file on the quorum (Q-9, R-59). */
 export interface CheckpointCopy {
   readonly resource: ResourceId;
   readonly key: string;
   readonly values: readonly RegistryValue[];
-  /** The file is damaged or gone; the next save writes a new one. */
+  /** Whether the file is corrupt or missing. The next save recreates it. */
   readonly lost: boolean;
 }

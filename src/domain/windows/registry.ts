@@ -2,7 +2,7 @@ import { sameName } from '../core/tables.ts';
 import type { RegistryValue } from './registry-values.ts';
 import type { ComputerNode } from './world.ts';
 
-/** Keys that are in every computer's registry, whether or not a value of theirs is known here. */
+/** Keys that exist on every computer, even if the simulation stores no values under them. */
 const usualKeys: readonly string[] = [
   'HARDWARE',
   'SAM',
@@ -14,12 +14,12 @@ const usualKeys: readonly string[] = [
   'SYSTEM\\CurrentControlSet\\Services',
 ];
 
-/** Values known of a computer's registry, in the order of their keys and names. */
+/** Returns a computer's stored registry values, ordered by key and name. */
 export function registryOf(node: ComputerNode): readonly RegistryValue[] {
   return node.registry ?? [];
 }
 
-/** Whether the key is the other one or stands somewhere below it. */
+/** Whether `key` is `root` or one of its descendants. */
 export function isWithin(key: string, root: string): boolean {
   return sameName(key, root) || key.toLowerCase().startsWith(`${root.toLowerCase()}\\`);
 }
@@ -28,13 +28,13 @@ function keysOf(node: ComputerNode): readonly string[] {
   return [...usualKeys, ...registryOf(node).map(({ key }) => key)];
 }
 
-/** The key as this computer's registry spells it; null when it has no such key. */
+/** Returns the key path with its stored capitalization, or null if the key does not exist. */
 export function registryKeySpelled(node: ComputerNode, key: string): string | null {
   const known = keysOf(node).find((one) => isWithin(one, key));
   return known === undefined ? null : known.slice(0, key.length);
 }
 
-/** Names of the keys that stand directly below a key, in the order of the alphabet. An empty key is HKEY_LOCAL_MACHINE itself. */
+/** Returns the names of a key's direct subkeys, sorted. An empty `key` means HKEY_LOCAL_MACHINE. */
 export function subkeysOf(node: ComputerNode, key: string): readonly string[] {
   const found = new Map<string, string>();
   for (const one of keysOf(node)) {
@@ -45,7 +45,7 @@ export function subkeysOf(node: ComputerNode, key: string): readonly string[] {
   return [...found].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, name]) => name);
 }
 
-/** Values of a key, those of the keys below it left out. */
+/** Returns a key's values, excluding those of its subkeys. */
 export function registryValuesOf(node: ComputerNode, key: string): readonly RegistryValue[] {
   return registryOf(node).filter((value) => sameName(value.key, key));
 }

@@ -12,29 +12,32 @@ import {
 } from './principals.ts';
 import type { Account, ComputerNode } from './world.ts';
 
-/** The Administrator of the computer itself, as against that of the domain. */
+/** Returns the qualified name of a computer's local Administrator account. */
 export const localAdministrator = ({ name }: ComputerNode): string => `${name}\\Administrator`;
 
-/** Whether a user is known to one computer only. */
+/** Whether the name refers to a local account. Domain accounts are stored without a prefix. */
 export const isLocalUser = (user: string): boolean => user.includes('\\');
 
-/** Who is logged on at the computer's screen; null = nobody. By itself the Administrator of the domain, outside of one the computer's own. */
+/**
+ * Returns the logged-on user, or null if there is none. The default is the domain Administrator, or the local
+ * Administrator on a workgroup computer.
+ */
 export function loggedOnUser(node: ComputerNode): string | null {
   if (node.loggedOn !== undefined) return node.loggedOn;
   return node.domain === null ? localAdministrator(node) : 'Administrator';
 }
 
-/** A user as Windows writes it: `CORP\\clussvc`, `NODE1\\Administrator`. */
+/** Returns a user name with its domain or computer prefix: `CORP\clussvc` or `NODE1\Administrator`. */
 export function qualifiedName({ directory }: World, user: string): string {
   return isLocalUser(user) ? user : `${directory.netbiosName}\\${user}`;
 }
 
-/** Groups of administrators that an account is in. */
+/** Returns the domain administrator groups to which an account belongs. */
 export function groupsOf(account: Account): readonly DomainGroup[] {
   return account.groups ?? (isBuiltIn(account) ? domainGroups : []);
 }
 
-/** The user and the groups of the domain that speak for it. */
+/** Returns the user name and the names of the user's domain groups. */
 function identitiesOf(world: World, user: string): readonly string[] {
   const account = isLocalUser(user) ? undefined : accountNamed(world, user);
   return account === undefined ? [user] : [user, ...groupsOf(account)];
@@ -43,29 +46,31 @@ function identitiesOf(world: World, user: string): readonly string[] {
 const isAmong = (names: readonly string[], list: readonly string[]): boolean =>
   list.some((entry) => names.some((name) => sameName(name, entry)));
 
-/** Whether the user is in this group of the domain. */
 export function isInDomainGroup(world: World, user: string, group: DomainGroup): boolean {
   return identitiesOf(world, user).includes(group);
 }
 
-/** Members of the computer's group Administrators: the wizards put the account of the Cluster service into it (L-47). */
+/**
+ * Returns the members of the local Administrators group. The cluster wizards add the Cluster service account
+ * to this group (L-47).
+ */
 export function localAdministrators(world: World, node: ComputerNode): readonly string[] {
   if (node.localAdministrators !== undefined) return node.localAdministrators;
   const own = localAdministrator(node);
   return node.domain === null ? [own] : [own, 'Domain Admins', ...serviceAccountOn(world, node)];
 }
 
-/** The account of the Cluster service where the wizards have given it what it needs. */
+/** Returns a list containing the Cluster service account, or an empty list if the node is not a member. */
 function serviceAccountOn({ cluster }: World, { clusterMember }: ComputerNode): readonly string[] {
   return cluster !== null && clusterMember ? [cluster.serviceAccount] : [];
 }
 
-/** Whether the user administers the computer. */
+/** Whether the user is in the local Administrators group, directly or through a domain group. */
 export function isLocalAdministrator(world: World, node: ComputerNode, user: string): boolean {
   return isAmong(identitiesOf(world, user), localAdministrators(world, node));
 }
 
-/** What the account of the Cluster service must be allowed to on each node (L-48). */
+/** The user rights that the Cluster service account requires on each node (L-48). */
 export const serviceRights: readonly UserRight[] = [
   'logOnAsService',
   'actAsSystem',
@@ -75,10 +80,13 @@ export const serviceRights: readonly UserRight[] = [
   'increasePriority',
 ];
 
-/** Rights that Windows gives to nobody by itself; all the others the local administrators have. */
+/** Rights that are unassigned by default. Local administrators have all other rights. */
 const nobodys: readonly UserRight[] = ['actAsSystem', 'logOnAsService'];
 
-/** Who has the right on the computer: the wizards give the account of the Cluster service those of L-48. */
+/**
+ * Returns the accounts and groups that have a user right on the computer. The cluster wizards grant the
+ * Cluster service account its required rights (L-48).
+ */
 export function holdersOfRight(world: World, node: ComputerNode, right: UserRight): readonly string[] {
   const changed = node.userRights?.[right];
   if (changed !== undefined) return changed;
@@ -86,43 +94,43 @@ export function holdersOfRight(world: World, node: ComputerNode, right: UserRigh
   return serviceRights.includes(right) ? [...builtIn, ...serviceAccountOn(world, node)] : builtIn;
 }
 
-/** Whether the user has the right there, itself or by a group. */
+/** Whether the user has the right on the computer, directly or through a group. */
 export function hasRight(world: World, node: ComputerNode, right: UserRight, user: string): boolean {
   const groups = isLocalAdministrator(world, node, user) ? [localAdministratorsGroup] : [];
   return isAmong([...identitiesOf(world, user), ...groups], holdersOfRight(world, node, right));
 }
 
-/** Rights of L-48 that the account of the Cluster service lacks on a node. */
+/** Returns the required rights that the Cluster service account lacks on a node (L-48). */
 export function missingServiceRights(world: World, node: ComputerNode): readonly UserRight[] {
   const [account] = serviceAccountOn(world, node);
   if (account === undefined) return [];
   return serviceRights.filter((right) => !hasRight(world, node, right, account));
 }
 
-/** Whether the account of the Cluster service administers the node, as it must (L-47). */
+/** Whether the Cluster service account is a local administrator on the node, as required (L-47). */
 export function serviceIsAdministrator(world: World, node: ComputerNode): boolean {
   return serviceAccountOn(world, node).every((account) => isLocalAdministrator(world, node, account));
 }
 
-/** Roles in the Exchange organisation; ForestPrep gives the first one (E-35, E-39b). */
+/** Returns the Exchange role assignments. ForestPrep creates the first one (E-35, E-39b). */
 export function exchangeDelegations({ directory }: World): readonly ExchangeDelegation[] {
   if (directory.exchangeDelegations !== undefined) return directory.exchangeDelegations;
   return directory.forestPrepared ? [{ account: 'Administrator', role: 'fullAdministrator' }] : [];
 }
 
-/** The highest role of the user, itself or by a group; null = none. */
+/** Returns the user's highest Exchange role, granted directly or through a group, or null if none. */
 export function exchangeRoleOf(world: World, user: string): ExchangeRole | null {
   const identities = identitiesOf(world, user);
   const own = exchangeDelegations(world).filter(({ account }) => isAmong(identities, [account]));
   return exchangeRoles.find((role) => own.some((delegation) => delegation.role === role)) ?? null;
 }
 
-/** Whether something may be put on a list of rights or roles: an account, or a group of the domain. */
+/** Whether the name is a domain account or group that can be granted rights and roles. */
 export function isPrincipal(world: World, name: string): boolean {
   return accountNamed(world, name) !== undefined || isAmong([name], domainGroups);
 }
 
-/** The name as the directory writes it, without the domain in front or behind. */
+/** Returns a name as it is spelled in Active Directory, without a domain prefix or suffix. */
 export function principalName(world: World, typed: string): string {
   const { domain, netbiosName } = world.directory;
   const [before = '', after] = typed.trim().split('\\');

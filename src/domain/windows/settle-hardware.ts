@@ -7,19 +7,22 @@ import { isDeviceOn, portLink } from '../hardware/devices.ts';
 import type { Port } from '../hardware/world.ts';
 import { linkSpec, powerSpec } from './computer-actions.ts';
 
-/** A chart that a new world needs, for the engine to begin. */
+/** A statechart that the engine must start when it creates a world. */
 export interface ChartToBegin {
   readonly id: string;
   readonly machineName: 'computer' | 'power' | 'link';
   readonly input: Readonly<Record<string, unknown>>;
 }
 
-/** Sockets whose link is worth an event; power sockets speak through their device. */
+/** Only data ports raise link events. Power changes are reported per device. */
 function isDataPort(port: Port): boolean {
   return port.portKind !== 'inlet' && port.portKind !== 'outlet';
 }
 
-/** The charts of devices, sockets and computers, in the state that the wiring of this world gives them. Windows already runs on servers that are on. */
+/**
+ * Returns the device, port and computer statecharts, with initial states that match the wiring. Servers that
+ * are on start with Windows already running.
+ */
 export function hardwareCharts(world: World): readonly ChartToBegin[] {
   const charts: ChartToBegin[] = [];
   for (const { id } of rows(world, 'device')) {
@@ -38,7 +41,10 @@ export function hardwareCharts(world: World): readonly ChartToBegin[] {
   return charts;
 }
 
-/** Announces what the wiring has made of the last change: devices that came or went, then links. Computers hear of their power in their turn. */
+/**
+ * Propagates wiring changes to the power statecharts and then to the link statecharts. The power statecharts
+ * notify their computers in turn.
+ */
 export function settleHardware(tx: Tx): void {
   if (!tx.changed('device', 'port', 'cable')) return;
   for (const { id } of rows(tx.world, 'device')) {

@@ -5,13 +5,13 @@ import { loseMailFiles } from '../exchange/mail-files.ts';
 import { diskHolders, diskResource } from './storage.ts';
 import { volumeName } from './volumes.ts';
 
-/** The other computers that have the volume mounted right now, while no cluster sees to it that only one has (L-41). */
+/** Returns the other computers that have the volume mounted. Cluster disks never have any (L-41). */
 function otherUsers(tx: Tx, node: NodeId, disk: DiskId): readonly NodeId[] {
   if (diskResource(tx.world, disk) !== undefined) return [];
   return diskHolders(tx.world, disk).filter((id) => id !== node);
 }
 
-/** Two file systems have each kept their own picture of one volume: nothing of it can be read (L-41, L-56; V-57). */
+/** Makes a volume unreadable after uncoordinated writes from several computers (L-41, L-56, V-57). */
 function corrupt(tx: Tx, disk: DiskId, users: readonly NodeId[]): void {
   const { number, volume } = tx.get('disk', disk);
   if (volume === null) return;
@@ -27,8 +27,8 @@ function corrupt(tx: Tx, disk: DiskId, users: readonly NodeId[]): void {
 }
 
 /**
- * Windows on this computer writes to the volume, and from now on has it mounted (L-57: until somebody gives it a place,
- * it has not). Another computer that runs and has it mounted as well writes what it still holds: the volume is lost.
+ * Records a write to the volume, which also mounts it on this computer (Windows does not mount it
+ * automatically, L-57). If another running computer has the volume mounted, its cached writes corrupt it.
  */
 export function writeToVolume(tx: Tx, node: NodeId, disk: DiskId): void {
   const others = otherUsers(tx, node, disk);
@@ -37,14 +37,20 @@ export function writeToVolume(tx: Tx, node: NodeId, disk: DiskId): void {
   if (others.length > 0) corrupt(tx, disk, [...others, node]);
 }
 
-/** A new volume stands where none or another one stood: only who is still busy with the old one knows it (L-56). */
+/**
+ * Records a write to a newly formatted volume. Mounts of the old volume are cleared, except on computers that
+ * are still using it (L-56).
+ */
 export function writeNewVolume(tx: Tx, node: NodeId, disk: DiskId): void {
   const others = otherUsers(tx, node, disk);
   tx.patch('disk', disk, { mountedOn: others });
   writeToVolume(tx, node, disk);
 }
 
-/** A volume goes, with its files and its folders: what was mounted in those no longer is (L-14). It still has its place. */
+/**
+ * Erases a volume's files and removes the mount points that it hosts (L-14). The volume keeps its own drive
+ * letter or mount point.
+ */
 export function loseVolume(tx: Tx, host: DiskId): void {
   loseMailFiles(tx, host);
   for (const { id, volume } of rows(tx.world, 'disk')) {

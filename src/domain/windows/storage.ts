@@ -10,7 +10,7 @@ import { isRunning } from './computers.ts';
 import { iscsiPathCount, iscsiTarget, reachedPortals } from './iscsi.ts';
 import { windowsAlive } from './network.ts';
 
-/** A device's Fibre Channel and SCSI sockets. */
+/** Returns a device's Fibre Channel and SCSI ports. */
 export function storagePorts(world: World, device: DeviceId): readonly PortId[] {
   const ports = world.entities.device[device]?.ports ?? [];
   return ports.filter((id) => {
@@ -19,7 +19,7 @@ export function storagePorts(world: World, device: DeviceId): readonly PortId[] 
   });
 }
 
-/** Number of independent live ways from the server to the disk's array; 0 = the disk is out of reach (L-64). */
+/** Counts the independent working paths from a server to a disk. Returns 0 if it is unreachable (L-64). */
 export function storagePathCount(world: World, node: NodeId, disk: DiskId): number {
   const row = world.entities.disk[disk];
   const computer = world.entities.node[node];
@@ -33,10 +33,13 @@ export function storagePathCount(world: World, node: NodeId, disk: DiskId): numb
   );
 }
 
-/** Why no way leads from a server to a disk: the array hides it, the switch keeps them apart, its SCSI bus does not work, its iSCSI initiator is not logged on, or there is none (T-15, T-17, T-18). */
+/**
+ * Why a server cannot see a disk: LUN masking, zoning, a SCSI bus problem, a missing iSCSI logon or no
+ * physical path (T-15, T-17, T-18).
+ */
 export type BlindReason = 'masked' | 'zoned' | BusProblem | 'notLoggedOn' | 'noPath';
 
-/** What keeps a server from seeing a disk; null when it has a way to it. Says nothing about Windows. */
+/** Returns why a server cannot reach a disk, or null if it can. Does not check that Windows is running. */
 export function blindReason(world: World, node: NodeId, disk: DiskId): BlindReason | null {
   const row = world.entities.disk[disk];
   const computer = world.entities.node[node];
@@ -58,31 +61,34 @@ export function blindReason(world: World, node: NodeId, disk: DiskId): BlindReas
   return own.some((port) => nets.includes(segment.get(port) ?? '')) ? 'zoned' : 'noPath';
 }
 
-/** Whether the disk works and a live path leads to it: server and array on, cables whole. Says nothing about Windows. */
+/** Whether the disk is healthy and has a working path from the server. Windows need not be running. */
 export function hasStoragePath(world: World, node: NodeId, disk: DiskId): boolean {
   return world.entities.disk[disk]?.broken === false && storagePathCount(world, node, disk) > 0;
 }
 
-/** Whether Windows on this computer can talk to the disk. */
+/** Whether Windows on this computer can access the disk. */
 export function seesDisk(world: World, node: NodeId, disk: DiskId): boolean {
   return windowsAlive(world, node) && hasStoragePath(world, node, disk);
 }
 
-/** The shared disks that Disk Management lists on this computer, by number. */
+/** Returns the shared disks shown in Disk Management on this computer, sorted by number. */
 export function visibleDisks(world: World, node: NodeId): readonly Disk[] {
   return rows(world, 'disk')
     .filter((disk) => seesDisk(world, node, disk.id))
     .toSorted((a, b) => a.number - b.number);
 }
 
-/** The Physical Disk resource that refers to the disk, if the cluster manages it. */
+/** Finds the disk's Physical Disk resource, if the cluster manages the disk. */
 export function diskResource(world: World, disk: DiskId): Resource | undefined {
   return rows(world, 'resource').find(
     (resource) => resource.resourceType === 'Physical Disk' && resource.parameters.disk === disk,
   );
 }
 
-/** The computers that have the disk's volume mounted: those that were told to (L-57). In a cluster at most one: the owner, while the resource is online (L-41). */
+/**
+ * Returns the computers that have the disk's volume mounted. A nonclustered volume must be mounted explicitly
+ * (L-57). A cluster disk is mounted only on its owner, while the resource is online (L-41).
+ */
 export function diskHolders(world: World, disk: DiskId): readonly NodeId[] {
   const row = world.entities.disk[disk];
   if (row === undefined || row.volume === null) return [];
@@ -99,7 +105,7 @@ export function diskHolders(world: World, disk: DiskId): readonly NodeId[] {
   return owner !== undefined && mounted && seesDisk(world, owner, disk) ? [owner] : [];
 }
 
-/** Whether Disk Management on this computer may change the disk: not in a cluster, or held right here. */
+/** Whether this computer may modify the disk, which must be either nonclustered or mounted here. */
 export function ownsDisk(world: World, node: NodeId, disk: DiskId): boolean {
   return diskResource(world, disk) === undefined || diskHolders(world, disk).includes(node);
 }

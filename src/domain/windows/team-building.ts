@@ -6,14 +6,14 @@ import { addNic } from './fresh-windows.ts';
 import { livePort, portsOfNic, teamWith } from './teams.ts';
 import type { Nic } from './world.ts';
 
-/** Makes one connection of several: that of the first adapter, with all that is set on it (W-36). Those of the others are gone. */
+/** Merges connections into a NIC team. The first keeps its settings, and the others are removed (W-36). */
 export function formTeam(tx: Tx, name: string, nics: readonly [Nic, ...Nic[]]): void {
   const [first, ...others] = nics;
   for (const { id } of others) dropConnection(tx, id);
   tx.patch('nic', first.id, { name, team: nics.map(({ port }) => port) });
 }
 
-/** Windows has a connection less. */
+/** Removes a network connection and its entry in the binding order. */
 export function dropConnection(tx: Tx, id: Nic['id']): void {
   const { node } = tx.get('nic', id);
   const { bindingOrder } = tx.get('node', node);
@@ -22,7 +22,7 @@ export function dropConnection(tx: Tx, id: Nic['id']): void {
   tx.remove('nic', id);
 }
 
-/** Takes a team apart: its first adapter keeps the settings, each other one has a connection as Windows finds it. */
+/** Dissolves a NIC team. The first adapter keeps the settings, and the others get default connections. */
 export function splitTeam(tx: Tx, id: Nic['id']): void {
   const { team = [], ...rest } = tx.get('nic', id);
   tx.put('nic', id, rest);
@@ -35,7 +35,10 @@ export function splitTeam(tx: Tx, id: Nic['id']): void {
   }
 }
 
-/** Tells of a link that came or went. Of a team Windows notices no more than that the last one went, or the first one came. */
+/**
+ * Emits the event for a link change. Windows sees a team's link change only when the last adapter loses its
+ * link or the first adapter regains one.
+ */
 export function tellLink(tx: Tx, port: PortId, isUp: boolean): void {
   const nic = teamWith(tx.world, port);
   if (nic === undefined) {

@@ -4,26 +4,26 @@ import type { World } from '../core/world.ts';
 import { lanSegment, portLink } from '../hardware/devices.ts';
 import type { Nic } from './world.ts';
 
-/** Every address of a connection, its own first. */
+/** Returns all of a connection's IP addresses, with the primary address first. */
 export const addressesOf = ({ address, moreAddresses = [] }: Nic): readonly string[] => [
   address,
   ...moreAddresses.map((more) => more.address),
 ];
 
-/** The LAN ports behind a connection: one, or those of its team (W-36). */
+/** Returns the connection's LAN port, or all member ports if it is a team (W-36). */
 export const portsOfNic = ({ port, team = [port] }: Nic): readonly PortId[] => team;
 
-/** The port through which a connection works right now: of a team the first that has a link. */
+/** Returns the port that carries a connection's traffic. For a team, this is the first port with a link. */
 export function livePort(world: World, nic: Nic): PortId {
   return portsOfNic(nic).find((port) => portLink(world, port) === 'up') ?? nic.port;
 }
 
-/** The part of the live LAN that a connection belongs to; null without a link. */
+/** Returns the LAN segment that a connection is on, or null if it has no link. */
 export function wireOf(world: World, nic: Nic): string | null {
   return lanSegment(world, livePort(world, nic));
 }
 
-/** The connection that has this port in its team. */
+/** Finds the teamed connection that includes the port. */
 export function teamWith(world: World, port: PortId): Nic | undefined {
   return rows(world, 'nic').find(({ team }) => team?.includes(port) === true);
 }

@@ -3,26 +3,26 @@ import { diskWithLetter, rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { Disk } from '../hardware/world.ts';
 
-/** Where the folder lies in which the volume is mounted: `S:\Logs`; empty for one that is mounted nowhere (L-14). */
+/** Returns the volume's mount point path, such as `S:\Logs`, or an empty string if it has none (L-14). */
 export function mountPath(world: World, { volume }: Disk): string {
   const mount = volume?.mountedAt;
   const host = mount === undefined ? undefined : world.entities.disk[mount.disk]?.volume;
   return mount === undefined || host == null || host.letter === '' ? '' : `${host.letter}:\\${mount.folder}`;
 }
 
-/** How people call the volume: `S:`, or the path of its folder when it has no letter; empty when it has neither. */
+/** Returns the volume's display name: its drive (`S:`), otherwise its mount path, or an empty string. */
 export function volumeName(world: World, disk: Disk): string {
   const letter = disk.volume?.letter ?? '';
   return letter === '' ? mountPath(world, disk) : `${letter}:`;
 }
 
-/** The text by which commands name a disk: its letter without the colon, or the path of its folder. */
+/** Returns the string that identifies a disk in commands: its drive letter (no colon) or mount path. */
 export function placeOfDisk(world: World, id: DiskId): string {
   const disk = world.entities.disk[id];
   return disk === undefined ? '' : volumeName(world, disk).replace(/:$/, '');
 }
 
-/** The disk that is meant by a letter, with or without colon, or by the path of the folder in which it is mounted. */
+/** Finds a disk by its drive letter, with or without a colon, or by its mount path. */
 export function diskAt(world: World, place: string): Disk | undefined {
   const text = place.trim().replace(/:?\\?$/, '');
   return (
@@ -31,7 +31,7 @@ export function diskAt(world: World, place: string): Disk | undefined {
   );
 }
 
-/** The disk on which a path leads: the one that is mounted on the way, else the one with the letter. */
+/** Finds the disk that stores a path. A mount point in the path takes precedence over the drive letter. */
 export function diskOfPath(world: World, path: string): Disk | undefined {
   const wanted = `${path.toLowerCase()}\\`;
   const mounted = rows(world, 'disk').find((disk) => {

@@ -5,109 +5,115 @@ import type { IscsiInitiator } from './iscsi-world.ts';
 import type { DomainGroup, ExchangeDelegation, UserRight } from './principals.ts';
 import type { RegistryValue } from './registry-values.ts';
 
-/** A Windows computer: what is installed and set on it. Its run state is the chart `computer:<name>`. */
+/** A Windows computer's software and settings. The statechart `computer:<node id>` holds its run state. */
 export interface ComputerNode {
   readonly id: NodeId;
   readonly name: string;
   readonly device: DeviceId;
-  /** `none`: nothing is installed; when it is switched on, Windows Setup starts from the CD. */
+  /** `none` if Windows is not installed, in which case the computer boots into Setup from CD. */
   readonly edition: WindowsEdition | 'none';
-  /** Service pack of its Windows; absent = Windows as it was first released. */
+  /** The active Windows service pack, if any. */
   readonly servicePack?: ServicePack;
-  /** A service pack is installed with which Windows will start next; absent otherwise. */
+  /** An installed service pack that takes effect at the next restart. */
   readonly servicePackAfterRestart?: ServicePack;
-  /** How far its clock is ahead of the domain's in ms, negative: behind; absent = it is right (F-31). It is in the hardware and outlasts Windows. */
+  /**
+   * How far the clock is ahead of domain time (negative if behind). Defaults to 0 (F-31). This is the
+   * hardware clock, so the offset survives a Windows reinstallation.
+   */
   readonly clockOffsetMs?: number;
-  /** Null outside of any domain. */
+  /** Null if the computer is not a domain member. */
   readonly domain: string | null;
-  /** As named in Windows Setup; absent before. */
+  /** The workgroup name entered in Windows Setup, if Setup has run. */
   readonly workgroup?: string;
-  /** It has joined this domain, of which it will be a member when Windows starts next; absent otherwise. */
+  /** A domain that the computer has joined, effective at the next restart. */
   readonly domainAfterRestart?: string;
-  /** Whether this computer has a cluster configuration: it was built in by a wizard and not evicted. */
+  /** Whether a wizard has added the computer to a cluster and it has not been evicted. */
   readonly clusterMember: boolean;
-  /** Node id in the cluster, given at join, never reused (N-31); null outside a cluster. */
+  /** The cluster node ID, which is assigned on joining and never reused (N-31). Null for nonmembers. */
   readonly nodeNumber: number | null;
-  /** Persistent pause (N-9). */
+  /** Whether the node is paused. This setting persists across restarts (N-9). */
   readonly paused: boolean;
-  /** Whether the Cluster service's start type is Automatic, so that it starts with Windows. */
+  /** Whether the Cluster service startup type is Automatic, so that it starts with Windows. */
   readonly serviceAutomatic: boolean;
-  /** Switches with which the Cluster service was last started; gone when it ends. */
+  /** The switch with which the Cluster service was started. It is cleared when the service stops. */
   readonly startMode: StartMode;
-  /** The password with which this node logs the Cluster service on is no longer the directory's (F-25). */
+  /** Whether the node's stored Cluster service password no longer matches Active Directory (F-25). */
   readonly servicePasswordStale: boolean;
-  /** It was evicted while it could not be reached and still has its old configuration (N-28, N-32a). */
+  /** Whether the node was evicted while unreachable and still has its old configuration (N-28, N-32a). */
   readonly staleConfiguration: boolean;
-  /** Windows components that are installed, in the order of the list (E-33). */
+  /** The installed Windows components, in display order (E-33). */
   readonly windowsComponents: readonly WindowsComponent[];
   readonly exchange: InstalledExchange | null;
-  /** Choices of Exchange Setup that were kept in files of the local disk; absent before the first. */
+  /** Exchange Setup answer files on the local disk, if any. */
   readonly answerFiles?: readonly AnswerFile[];
-  /** Start types of services of Exchange that were set by hand here; those of the others are as Setup left them (E-23). */
+  /** Manually changed startup types of Exchange services. Others keep their Setup defaults (E-23). */
   readonly startTypes?: Readonly<Partial<Record<ProtocolService, ServiceStartType>>>;
-  /** Its default web site has a certificate for SSL; absent before (E-75). */
+  /** Set if the default website has an SSL certificate (E-75). */
   readonly webCertificate?: true;
-  /** Its connections in the order in which they are bound (W-37); absent while that is the order of the ports. */
+  /** The connection binding order (W-37). Defaults to port order. */
   readonly bindingOrder?: readonly NicId[];
-  /** Values of its registry that somebody has set here; absent before the first. */
+  /** Registry values that have been set on this computer, if any. */
   readonly registry?: readonly RegistryValue[];
-  /** Who is logged on at its screen, a local account with the computer's name in front; null = nobody. Absent until somebody logs off: Administrator. */
+  /**
+   * The logged-on user, or null if there is none. Local accounts have a computer name prefix. Until the first
+   * logoff, this field is absent and Administrator is logged on.
+   */
   readonly loggedOn?: string | null;
-  /** Accounts of the domain that have logged on here before, so that they can without a domain controller. */
+  /** Domain accounts with cached credentials, which can log on without a domain controller. */
   readonly knownUsers?: readonly string[];
-  /** Members of its group Administrators; absent until somebody changes them (L-47). */
+  /** The members of the local Administrators group. Absent until the default is changed (L-47). */
   readonly localAdministrators?: readonly string[];
-  /** Who has which right, for rights that somebody has changed (L-48). */
+  /** The holders of each user right that has been changed from its default (L-48). */
   readonly userRights?: Readonly<Partial<Record<UserRight, readonly string[]>>>;
-  /** Its Cluster service was started by an account that may not act as part of the operating system (F-26); absent otherwise. */
+  /** False if the Cluster service started without the "Act as part of the operating system" right (F-26). */
   readonly actsAsSystem?: false;
-  /** Its disk with Windows cannot be started from; absent while all is well. */
+  /** The reason the system disk cannot boot. Absent if the disk is healthy. */
   readonly systemDisk?: SystemDiskTrouble;
-  /** Its web service answers nobody until Windows starts anew (B-21); absent or false else. */
+  /** True if the web service is unresponsive, which lasts until Windows restarts (B-21). */
   readonly webHung?: boolean;
-  /** It is a node for the others, but its Windows knows nothing of a cluster (A-15); absent or false else. */
+  /** True if the cluster lists this node as a member but the node has no cluster configuration (A-15). */
   readonly lacksConfiguration?: boolean;
-  /** Backups of it, oldest first; absent before the first. */
+  /** The computer's backup sets, if any, oldest first. */
   readonly backups?: readonly BackupSet[];
-  /** Its iSCSI initiator; absent before it knows a target portal (T-18). */
+  /** The iSCSI initiator configuration. Absent until a target portal is added (T-18). */
   readonly iscsi?: IscsiInitiator;
 }
 
-/** The program files of Exchange on a computer (E-3). */
+/** The Exchange installation on a computer (E-3). */
 export interface InstalledExchange {
   readonly path: string;
   readonly components: readonly ExchangeComponent[];
-  /** Exchange 2000; absent = Exchange 2003 (E-77). */
+  /** Set for Exchange 2000 and absent for Exchange 2003 (E-77). */
   readonly version?: '2000';
 }
 
-/** What Setup was told, as a text file that it can be run with again (`/createunattend`, `/unattendfile`). */
+/** Saved options for unattended Exchange Setup (`/createunattend`, `/unattendfile`). */
 export interface AnswerFile {
-  /** Whole path of the file. */
+  /** The full path of the answer file. */
   readonly file: string;
   readonly components: readonly ExchangeComponent[];
   readonly path: string;
 }
 
-/** Editions of Windows Server 2003 (L-1 to L-4). */
+/** A Windows Server 2003 edition (L-1 to L-4). */
 export type WindowsEdition = 'enterprise' | 'datacenter' | 'standard' | 'web';
 
-/** Service packs of Windows Server 2003. */
+/** A Windows Server 2003 service pack number. */
 export type ServicePack = 1 | 2;
 
-/** Windows components that matter to Exchange: .NET Framework, ASP.NET, and of IIS its World Wide Web, SMTP and NNTP services (E-33). */
+/** An Exchange prerequisite: .NET Framework, ASP.NET, or the IIS WWW, SMTP or NNTP service (E-33). */
 export type WindowsComponent = 'dotNet' | 'aspNet' | 'www' | 'smtp' | 'nntp';
 
-/** Services of Exchange that Setup leaves disabled, by the names that `sc` takes (E-23). */
+/** An Exchange service that Setup leaves disabled, identified by its `sc` service name (E-23). */
 export type ProtocolService = 'POP3Svc' | 'IMAP4Svc';
 
-/** How Windows starts a service. */
+/** A Windows service startup type. */
 export type ServiceStartType = 'automatic' | 'manual' | 'disabled';
 
-/** Components that Exchange Setup offers (seed procedure). */
+/** A component that can be selected in Exchange Setup. */
 export type ExchangeComponent = 'messaging' | 'systemManagement';
 
-/** An address with the mask that goes with it. */
+/** An IP address and its subnet mask. */
 export interface BoundAddress {
   readonly address: string;
   readonly mask: string;
@@ -118,22 +124,25 @@ export interface Nic {
   readonly id: NicId;
   readonly node: NodeId;
   readonly port: PortId;
-  /** For example `Local Area Connection`. */
+  /** The connection name, such as `Local Area Connection`. */
   readonly name: string;
-  /** Empty while no static address is set (then DHCP, which gives none here). */
+  /** The static IP address. Empty for DHCP, which never assigns an address in the simulation. */
   readonly address: string;
   readonly mask: string;
-  /** What it answers to besides, after its first address; absent when there is nothing. The cluster looks at the first one only. */
+  /** Additional IP addresses, if any. The cluster uses only the primary address. */
   readonly moreAddresses?: readonly BoundAddress[];
   readonly gateway: string;
   readonly dns: readonly string[];
-  /** WINS servers in the order of use; absent when there are none. Kept and shown, nothing here asks them. */
+  /** WINS servers in order of use, if any. They are stored and displayed but never queried. */
   readonly wins?: readonly string[];
   readonly registerInDns: boolean;
   readonly netbios: boolean;
-  /** The LAN ports of a team, the connection's own first: one of those that have a link carries everything (W-36). Absent for a single adapter. */
+  /**
+   * The LAN ports of a NIC team, starting with `port`. One port with a link carries all traffic (W-36).
+   * Absent for a single adapter.
+   */
   readonly team?: readonly PortId[];
-  /** Disabled in Network Connections; absent while it is not. */
+  /** Set if the connection is disabled in Network Connections. */
   readonly disabled?: true;
 }
 
@@ -145,49 +154,54 @@ export interface Account {
   readonly password: string;
   readonly passwordNeverExpires: boolean;
   readonly mustChangePassword: boolean;
-  /** Groups of administrators that it is in; absent until somebody changes them. */
+  /** The account's domain administrator groups. Absent until the default is changed. */
   readonly groups?: readonly DomainGroup[];
 }
 
-/** The directory of the domain. */
+/** The Active Directory domain's state. */
 export interface Directory {
   readonly domain: string;
   readonly netbiosName: string;
-  /** Device of the domain controller. */
+  /** The domain controller's device ID. */
   readonly controller: DeviceId;
-  /** Address of the controller, which is also the DNS server. */
+  /** The IP address of the domain controller, which is also the DNS server. */
   readonly controllerAddress: string;
   readonly gateway: string;
-  /** The forest knows Exchange: ForestPrep (E-39b). */
+  /** Whether ForestPrep has extended the forest for Exchange (E-39b). */
   readonly forestPrepared: boolean;
-  /** The domain has the groups of Exchange: DomainPrep (E-39b). */
+  /** Whether DomainPrep has created the Exchange groups in the domain (E-39b). */
   readonly domainPrepared: boolean;
   readonly administrativeGroups: readonly string[];
   readonly routingGroups: readonly string[];
-  /** SMTP domains of the recipient policies (E-36); absent = none that matters. */
+  /** The SMTP domains in the recipient policies (E-36). Absent if the level does not use them. */
   readonly smtpDomains?: readonly string[];
-  /** Roles in the Exchange organisation (E-35); absent while only the domain's Administrator has one. */
+  /** Exchange role assignments (E-35). Absent while only the domain Administrator has a role. */
   readonly exchangeDelegations?: readonly ExchangeDelegation[];
-  /** Roles of Exchange servers that somebody has given to another server (E-68); absent while the first server of each has them. */
+  /** Exchange server roles that have been transferred (E-68). By default, the first server holds them. */
   readonly serverRoles?: readonly RoleHolder[];
-  /** Computer objects of Network Names (O-1); absent before the first. */
+  /** The computer objects for Network Name resources, if any (O-1). */
   readonly computerObjects?: readonly ComputerObject[];
 }
 
-/** The computer object that the Cluster service made for a Network Name with Kerberos. It outlives the resource (O-13). */
+/**
+ * A computer object that the Cluster service created for a Kerberos-enabled Network Name. It remains after
+ * the resource is deleted (O-13).
+ */
 export interface ComputerObject {
   readonly name: string;
   readonly resource: ResourceId;
 }
 
-/** What each kind of long work keeps until its end. The file that begins one adds its kind here, beside what it does then. */
-// biome-ignore lint/suspicious/noEmptyInterface: the kinds of work are merged into it.
+/**
+ * Maps each job kind to the data needed to complete it. The module that starts and completes a job adds its
+ * kind through declaration merging.
+ */
+// biome-ignore lint/suspicious/noEmptyInterface: job kinds are added through declaration merging.
 export interface JobPayloads {}
 
-/** A kind of long work. */
 export type JobKind = keyof JobPayloads;
 
-/** Long work of one kind, which shows progress. */
+/** A long-running operation of kind `K` that reports progress. */
 export type JobOf<K extends JobKind> = {
   readonly [T in K]: {
     readonly id: JobId;
@@ -195,18 +209,18 @@ export type JobOf<K extends JobKind> = {
     readonly node: NodeId;
     readonly startedAt: SimTime;
     readonly endsAt: SimTime;
-    /** Steps in order; `at` is when the step begins. The last ends with the job. */
+    /** The steps in order, each with its start time. The last step ends when the job ends. */
     readonly steps: readonly { readonly code: JobStep; readonly at: SimTime }[];
     readonly state: 'running' | 'done' | 'failed';
-    /** Mostly the fields of the command that began it. */
+    /** Usually the fields of the command that started the job. */
     readonly payload: JobPayloads[T];
   };
 }[K];
 
-/** Any long work. */
+/** A long-running operation, such as an installation or a backup. */
 export type Job = JobOf<JobKind>;
 
-/** What a progress page says that it is doing. */
+/** A step shown on a job's progress page. */
 export type JobStep =
   | 'formatting'
   | 'cluster.checkNode'
@@ -262,36 +276,36 @@ export type JobStep =
   | 'replicas.copy'
   | 'replicas.remove';
 
-/** How a node's Cluster service is started (Q-41 to Q-44). */
+/** A Cluster service startup switch (Q-41 to Q-44). */
 export type StartMode = 'normal' | 'fixQuorum' | 'noQuorumLogging' | 'resetQuorumLog' | 'forceQuorum';
 
-/** What Backup is asked for: a set for Automated System Recovery (A-1), or the System State alone (A-10). */
+/** A backup type: Automated System Recovery (A-1) or System State only (A-10). */
 export type BackupKind = 'asr' | 'systemState';
 
-/** What a backup holds, as Backup lists it (A-1, A-10). Data of users is in none of them (A-6). */
+/** An item that Windows Backup lists in a backup set (A-1, A-10). User data is never included (A-6). */
 export type BackupContent = 'systemState' | 'clusterDatabase' | 'quorumLog' | 'services' | 'systemFiles';
 
-/** A backup that was finished. It lies outside of the computer unless its medium is a file on a disk. */
+/** A completed backup. It is stored outside the computer unless `media` is a file on disk. */
 export interface BackupSet {
-  /** Counted for each computer, from 1. */
+  /** A per-computer sequence number, starting at 1. */
   readonly number: number;
   readonly backupKind: BackupKind;
-  /** `Tape`, or the path of a file. */
+  /** `Tape` or a file path. */
   readonly media: string;
   readonly madeAt: SimTime;
-  /** A-1: the floppy with the signatures and partitions of the disks has been written. */
+  /** Whether the ASR floppy disk, which holds disk signatures and partition layouts, was created (A-1). */
   readonly floppy: boolean;
   readonly contents: readonly BackupContent[];
   readonly saved: SavedComputer;
 }
 
-/** The computer as it was when it was backed up. */
+/** A snapshot of the computer at the time of a backup. */
 export interface SavedComputer {
   readonly node: Omit<ComputerNode, 'backups'>;
   readonly connections: readonly Nic[];
-  /** With which its Cluster service logged on (F-25); absent outside a cluster. */
+  /** The Cluster service password at the time of the backup (F-25). Absent for nonmembers. */
   readonly servicePassword?: string;
 }
 
-/** What is wrong with the disk that Windows starts from: dead, or new and empty. */
+/** The reason a system disk cannot boot: it has failed (`dead`) or is an empty replacement (`blank`). */
 export type SystemDiskTrouble = 'dead' | 'blank';

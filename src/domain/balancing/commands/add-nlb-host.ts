@@ -8,7 +8,7 @@ export interface AddNlbHost extends NlbHostFields {
   readonly type: 'addNlbHost';
 }
 
-/** Network Load Balancing Manager ▸ cluster ▸ Add Host To Cluster: rules and address come with the cluster (B-20). */
+/** Adds a host to the NLB cluster. The host inherits the cluster's port rules and IP address (B-20). */
 export const addNlbHost: CommandSpec<AddNlbHost> = {
   type: 'addNlbHost',
   schema: () => z.strictObject(hostFields),

@@ -18,11 +18,11 @@ const stateAfter: Readonly<Record<NlbAction, NlbHostState>> = {
   stop: 'stopped',
   drainstop: 'draining',
   suspend: 'suspended',
-  // Resumed is not started: that takes an order of its own (B-25).
+  // A resumed host remains stopped until it receives a separate Start command (B-25).
   resume: 'stopped',
 };
 
-/** Network Load Balancing Manager ▸ host ▸ Control Host, or `nlb` at its prompt. Who is suspended hears nothing but Resume (B-25). */
+/** Starts, stops, drains, suspends or resumes an NLB host. A suspended host accepts only Resume (B-25). */
 export const controlNlbHost: CommandSpec<ControlNlbHost> = {
   type: 'controlNlbHost',
   schema: () => z.strictObject({ node: z.string(), action: z.enum(nlbActions) }),

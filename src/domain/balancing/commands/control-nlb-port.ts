@@ -8,7 +8,7 @@ import { hostPort, nlbHostNamed, nlbPortActions, ruleForPort } from '../hosts.ts
 import type { NlbHostPort, NlbPortAction, NlbPortRule } from '../world.ts';
 import { coveredPort, knownHost, theNlb } from './nlb-support.ts';
 
-/** For the rule that covers a port, or for all rules. */
+/** Applies to the rule that covers `port`, or to every rule if `port` is `all`. */
 export interface ControlNlbPort {
   readonly type: 'controlNlbPort';
   readonly node: string;
@@ -29,7 +29,7 @@ function rulesOf(world: World, port: number | 'all'): readonly NlbPortRule[] {
   return rule === undefined ? [] : [rule];
 }
 
-/** `nlb enable`, `disable` and `drain`, or Control Ports of a host: it answers the ports of a rule or leaves them to the others (B-26). */
+/** Enables, disables or drains a port rule on one host. Other hosts take the traffic it declines (B-26). */
 export const controlNlbPort: CommandSpec<ControlNlbPort> = {
   type: 'controlNlbPort',
   schema: () =>

@@ -21,13 +21,13 @@ export interface CreateNlbCluster extends NlbHostFields {
   readonly name: string;
   readonly address: string;
   readonly mask: string;
-  /** Further addresses; absent = none. */
+  /** Additional cluster IP addresses, if any. */
   readonly moreAddresses?: BoundAddress[];
   readonly mode: NlbMode;
   readonly rules: NlbPortRule[];
 }
 
-/** Network Load Balancing Manager ▸ Cluster ▸ New: a cluster with its first host. */
+/** Creates an NLB cluster with its first host. */
 export const createNlbCluster: CommandSpec<CreateNlbCluster> = {
   type: 'createNlbCluster',
   schema: () =>

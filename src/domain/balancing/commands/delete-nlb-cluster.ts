@@ -8,7 +8,7 @@ export interface DeleteNlbCluster {
   readonly type: 'deleteNlbCluster';
 }
 
-/** Network Load Balancing Manager ▸ Cluster ▸ Delete: unbinds every host, and with the last one the cluster is gone. */
+/** Deletes the NLB cluster by removing all of its hosts. */
 export const deleteNlbCluster: CommandSpec<DeleteNlbCluster> = {
   type: 'deleteNlbCluster',
   schema: () => z.strictObject({}),

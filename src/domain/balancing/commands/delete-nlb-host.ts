@@ -8,7 +8,7 @@ export interface DeleteNlbHost {
   readonly node: string;
 }
 
-/** Network Load Balancing Manager ▸ host ▸ Delete Host: unbinds it; with its last host the cluster is gone. */
+/** Unbinds NLB from a host. Removing the last host deletes the cluster. */
 export const deleteNlbHost: CommandSpec<DeleteNlbHost> = {
   type: 'deleteNlbHost',
   schema: () => nameOnly('node'),

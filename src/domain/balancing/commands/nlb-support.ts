@@ -12,10 +12,10 @@ import type { BoundAddress, Nic } from '../../windows/world.ts';
 import { nlbHostNamed, ruleForPort } from '../hosts.ts';
 import type { NlbCluster, NlbHost, NlbPortRule } from '../world.ts';
 
-/** Highest host priority, and the most hosts that a cluster can have (B-2, B-11). */
+/** The maximum number of hosts, which is also the largest valid priority number (B-2, B-11). */
 export const mostNlbHosts = 32;
 
-/** Schema of the fields that describe one host. */
+/** Schema fields for {@link NlbHostFields}. */
 export const hostFields = {
   node: z.string(),
   adapter: z.string(),
@@ -24,7 +24,7 @@ export const hostFields = {
   retainSuspended: z.optional(z.boolean()),
 };
 
-/** Schema of the list of port rules (B-13). */
+/** Schema for a list of port rules (B-13). */
 export const portRules = z.array(
   z.strictObject({
     from: z.int(),
@@ -35,17 +35,17 @@ export const portRules = z.array(
   }),
 );
 
-/** A host of a load-balanced cluster: the LAN port's own name, a priority of its own from 1 to 32. */
+/** Settings for a new NLB host. `adapter` is a LAN port name, and `priority` is unique, from 1 to 32. */
 export interface NlbHostFields {
   readonly node: string;
   readonly adapter: string;
   readonly priority: number;
   readonly initialState: NlbHost['initialState'];
-  /** Suspended, it stays so when Windows starts; absent = it does not. */
+  /** Whether a suspended host remains suspended after Windows restarts. Defaults to false. */
   readonly retainSuspended?: boolean;
 }
 
-/** The adapter that a command means. */
+/** Finds the network connection for the node and adapter named in a command. */
 export function adapterOf(world: World, { node: name, adapter }: NlbHostFields): Nic | undefined {
   const node = nodeNamed(world, name);
   const device = node === undefined ? undefined : world.entities.device[node.device];
@@ -53,7 +53,10 @@ export function adapterOf(world: World, { node: name, adapter }: NlbHostFields):
   return nicsOf(world, node).find(({ id }) => id === nicId(portId(device.name, adapter)));
 }
 
-/** What a host must be: a computer that runs, no node of a server cluster (L-59), with an adapter of a static address (L-58). */
+/**
+ * Checks that a computer can become an NLB host. It must be running, must not be a server cluster node
+ * (L-59), and needs an adapter with a static IP address (L-58).
+ */
 export function goodHost(world: World, choice: NlbHostFields, address: string, mask: string): Refusal {
   const { node, adapter, priority } = choice;
   const nic = adapterOf(world, choice);
@@ -73,7 +76,7 @@ export function goodHost(world: World, choice: NlbHostFields, address: string, m
   );
 }
 
-/** The address of the cluster as a whole (L-58). */
+/** Checks that an NLB cluster IP address is valid and unused (L-58). */
 export function goodClusterAddress(world: World, address: string, mask: string): Refusal {
   return (
     refuseIf(!isValidAddress(address), 'address.invalid', { address }) ??
@@ -82,7 +85,10 @@ export function goodClusterAddress(world: World, address: string, mask: string):
   );
 }
 
-/** Further addresses of the cluster: each valid, once, and nobody else's. Those that it has already are its own. */
+/**
+ * Checks that additional cluster IP addresses are valid, distinct and unused. Addresses already assigned to
+ * the NLB cluster do not count as conflicts.
+ */
 export function goodMoreAddresses(
   world: World,
   first: string,
@@ -95,7 +101,7 @@ export function goodMoreAddresses(
   return eachOnce(first, moreAddresses);
 }
 
-/** Port rules: ranges that are ranges, no two for the same port, no affinity None where UDP is split (B-13, B-16). */
+/** Rejects invalid or overlapping port ranges, and affinity None for load-balanced UDP (B-13, B-16). */
 export function goodPortRules(rules: readonly NlbPortRule[]): Refusal {
   const overlap = rules.some((rule, index) =>
     rules.slice(index + 1).some((other) => rule.from <= other.to && other.from <= rule.to),
@@ -112,27 +118,27 @@ export function goodPortRules(rules: readonly NlbPortRule[]): Refusal {
   );
 }
 
-/** A load-balanced cluster exists and the computer is one of its hosts. */
+/** Checks that the computer is a host in the NLB cluster. */
 export function knownHost(world: World, node: string): Refusal {
   return refuseIf(nlbHostNamed(world, node) === undefined, 'nlb.noHost', { node });
 }
 
-/** A rule covers the port (B-12). */
+/** Checks that a port rule covers the port (B-12). */
 export function coveredPort(world: World, port: number): Refusal {
   return refuseIf(ruleForPort(theNlb(world), port) === undefined, 'nlb.noRule', { port });
 }
 
-/** A new host, told to do what its initial state says. */
+/** Builds a host record in its configured initial state. */
 export function newHost(world: World, choice: NlbHostFields): NlbHost {
   const nic = adapterOf(world, choice);
   const { priority, initialState, retainSuspended } = choice;
-  if (nic === undefined) throw new Error('a command ran without its query');
+  if (nic === undefined) throw new Error('Adapter not found. Validate the command first.');
   const host = { node: nic.node, nic: nic.id, priority, initialState, state: initialState, wentDown: false };
   return retainSuspended === true ? { ...host, retainSuspended } : host;
 }
 
-/** The cluster of a command that was allowed. */
+/** Returns the NLB cluster. Throws if there is none, so call it only after validation. */
 export function theNlb(world: World): NlbCluster {
-  if (world.nlb === undefined) throw new Error('a command ran without its query');
+  if (world.nlb === undefined) throw new Error('NLB cluster not found. Validate the command first.');
   return world.nlb;
 }

@@ -7,11 +7,11 @@ import { goodMoreAddresses, theNlb } from './nlb-support.ts';
 
 export interface SetNlbAddresses {
   readonly type: 'setNlbAddresses';
-  /** All that the cluster answers to besides its first address. */
+  /** All cluster IP addresses other than the primary address. */
   readonly moreAddresses: BoundAddress[];
 }
 
-/** Cluster Properties ▸ Cluster IP Addresses: the hosts answer together to these as well. */
+/** Replaces the NLB cluster's additional IP addresses. */
 export const setNlbAddresses: CommandSpec<SetNlbAddresses> = {
   type: 'setNlbAddresses',
   schema: () => z.strictObject({ moreAddresses: boundAddresses() }),

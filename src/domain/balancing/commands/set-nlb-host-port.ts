@@ -7,7 +7,7 @@ import { hostPort, nlbHostNamed, ruleForPort } from '../hosts.ts';
 import type { NlbHostPort } from '../world.ts';
 import { coveredPort, knownHost, mostNlbHosts, theNlb } from './nlb-support.ts';
 
-/** What a host has of its own for the rule that covers a port; load null = equal. What is absent stays. */
+/** Applies to the rule that covers `port`. A null `load` means equal load. Omitted fields are unchanged. */
 export interface SetNlbHostPort {
   readonly type: 'setNlbHostPort';
   readonly node: string;
@@ -18,7 +18,7 @@ export interface SetNlbHostPort {
 
 const mostLoad = 100;
 
-/** Where one host answers, no two may have the same handling priority (B-14). */
+/** Checks that no other host has this handling priority, as single-host filtering requires (B-14). */
 function freePriority(world: World, node: string, port: number, wanted: number): Refusal {
   const nlb = theNlb(world);
   const rule = must(ruleForPort(nlb, port));
@@ -27,7 +27,7 @@ function freePriority(world: World, node: string, port: number, wanted: number):
   return refuseIf(taken, 'nlb.priorityTaken', { priority: wanted });
 }
 
-/** Network Load Balancing Manager ▸ host ▸ Host Properties ▸ Port Rules: load weight and handling priority, which each host has of its own (B-13, B-14). */
+/** Sets one host's load weight and handling priority for a port rule (B-13, B-14). */
 export const setNlbHostPort: CommandSpec<SetNlbHostPort> = {
   type: 'setNlbHostPort',
   schema: () =>

@@ -7,7 +7,7 @@ import { nlbHostNamed } from '../hosts.ts';
 import type { NlbHost, NlbPortRule } from '../world.ts';
 import { goodPortRules, knownHost, portRules, theNlb } from './nlb-support.ts';
 
-/** For all hosts; with `node` on that host alone, beside the others (B-9). */
+/** Applies to all hosts, or only to `node` if it is specified (B-9). */
 export interface SetNlbPortRules {
   readonly type: 'setNlbPortRules';
   readonly rules: NlbPortRule[];
@@ -27,15 +27,17 @@ function isSame(a: NlbPortRule, b: NlbPortRule): boolean {
   );
 }
 
-/** The host without rules of its own, and without what it had for rules that are no more. */
+/** Returns the host without its rule overrides and without settings for rules that no longer exist. */
 function withClusterRules({ rules: _own, ports, ...host }: NlbHost, rules: readonly NlbPortRule[]): NlbHost {
   const kept = (ports ?? []).filter(({ from }) => rules.some((rule) => rule.from === from));
   return kept.length === 0 ? host : { ...host, ports: kept };
 }
 
 /**
- * Network Load Balancing Manager ▸ cluster ▸ Cluster Properties ▸ Port Rules: for all hosts at once (B-20); they agree anew (B-8).
- * In the properties of a host's own connection they become those of that host alone, which is not let in until they are the same again (B-9).
+ * Sets the port rules on all hosts (B-20) and starts convergence (B-8).
+ *
+ * Rules edited in a host's connection properties apply only to that host, which cannot converge until its
+ * rules match the cluster's again (B-9).
  */
 export const setNlbPortRules: CommandSpec<SetNlbPortRules> = {
   type: 'setNlbPortRules',

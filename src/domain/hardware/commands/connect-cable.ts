@@ -12,7 +12,7 @@ export interface ConnectCable {
   readonly to: PortId;
 }
 
-/** Plugs a cable from the shelf into two ports. Whatever fits goes in; what it does is the wiring's business (L-60 to L-65). */
+/** Connects two ports. Any cable that fits is accepted, even if the link will not work (L-60 to L-65). */
 export const connectCable: CommandSpec<ConnectCable> = {
   type: 'connectCable',
   schema: () =>

@@ -9,7 +9,7 @@ export interface DisconnectCable {
   readonly port: PortId;
 }
 
-/** Pulls the cable out of a port; it goes back to the shelf. */
+/** Unplugs the cable at a port and returns it to the parts shelf. */
 export const disconnectCable: CommandSpec<DisconnectCable> = {
   type: 'disconnectCable',
   schema: () => z.strictObject({ port: portField }),

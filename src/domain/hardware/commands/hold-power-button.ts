@@ -4,13 +4,12 @@ import { deviceNamed } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { hasButton, isDeviceOn } from '../devices.ts';
 
-/** Four seconds on the button: power off without saving. */
 export interface HoldPowerButton {
   readonly type: 'holdPowerButton';
   readonly device: string;
 }
 
-/** Four seconds on the button cut the power, whatever Windows does. The only way out of a hang. */
+/** Holds the power button for four seconds to force a device off, as needed when Windows hangs. */
 export const holdPowerButton: CommandSpec<HoldPowerButton> = {
   type: 'holdPowerButton',
   schema: () => nameOnly('device'),
@@ -27,7 +26,7 @@ export const holdPowerButton: CommandSpec<HoldPowerButton> = {
     tx.patch('device', must(deviceNamed(tx.world, name)).id, { switchedOn: false }),
 };
 
-/** The device exists and has a button. */
+/** Checks that the device exists and has a power button. */
 export function knownButton(world: World, name: string): Refusal {
   const device = deviceNamed(world, name);
   return (

@@ -5,17 +5,17 @@ import type { PortId } from '../../core/ids.ts';
 import { scsiHolder } from '../scsi-bus.ts';
 import { settableBus } from './shelf-support.ts';
 
-/** Of the controller or the array behind a SCSI socket (T-15). */
+/** `port` identifies the SCSI controller or storage array to configure (T-15). */
 export interface SetScsiId {
   readonly type: 'setScsiId';
   readonly port: PortId;
   readonly id: number;
 }
 
-/** A wide bus has so many ids, from 0. */
+/** A wide SCSI bus has IDs 0 to 15. */
 const ids = 16;
 
-/** Gives a SCSI controller, or an array, its id on the bus; 7 and 6 for the two controllers of a cluster (T-15). */
+/** Sets the SCSI ID of a controller or storage array. A cluster's two controllers use 7 and 6 (T-15). */
 export const setScsiId: CommandSpec<SetScsiId> = {
   type: 'setScsiId',
   schema: () => z.strictObject({ port: portField, id: z.int() }),

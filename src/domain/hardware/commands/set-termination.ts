@@ -11,7 +11,10 @@ export interface SetTermination {
   readonly terminated: boolean;
 }
 
-/** Switches the termination of a SCSI controller, or of an array, on or off: on at both ends of the bus, off between them (T-15). */
+/**
+ * Turns termination on or off for a SCSI controller or storage array. Termination must be on at both ends of
+ * the bus and off everywhere else (T-15).
+ */
 export const setTermination: CommandSpec<SetTermination> = {
   type: 'setTermination',
   schema: () => z.strictObject({ port: portField, terminated: z.boolean() }),

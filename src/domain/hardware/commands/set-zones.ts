@@ -7,7 +7,7 @@ import { isDeviceOn } from '../devices.ts';
 import type { Device, Zone } from '../world.ts';
 import { knownDevice } from './shelf-support.ts';
 
-/** All zones of a Fibre Channel switch; none = open (T-17). Sockets by their own names. */
+/** Port names omit the device prefix. An empty `zones` list disables zoning (T-17). */
 export interface SetZones {
   readonly type: 'setZones';
   readonly device: string;
@@ -30,7 +30,10 @@ function goodZone(device: Device, zone: Zone, before: readonly Zone[]): Refusal 
   );
 }
 
-/** Sets all zones of a Fibre Channel switch: sockets reach each other when they share one (T-17). Without a zone the switch is open. */
+/**
+ * Replaces the zones on a Fibre Channel switch. Two ports can communicate if they share a zone or if the
+ * switch has no zones (T-17).
+ */
 export const setZones: CommandSpec<SetZones> = {
   type: 'setZones',
   schema: () =>

@@ -13,7 +13,7 @@ export interface AddMountPoint {
   readonly path: string;
 }
 
-/** Mounts the volume in a folder of another shared disk, beside its letter or instead of one (L-14). */
+/** Mounts a volume in a folder on another shared disk, with or without a drive letter (L-14). */
 export const addMountPoint: CommandSpec<AddMountPoint> = {
   type: 'addMountPoint',
   schema: () =>

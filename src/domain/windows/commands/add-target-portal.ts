@@ -6,14 +6,14 @@ import type { World } from '../../core/world.ts';
 import { allPortals, initiatorOf, reachedPortals } from '../iscsi.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 
-/** The iSCSI initiator of a computer (T-18); a target is named as its array. */
+/** `address` is the IP address of a storage array's iSCSI port (T-18). */
 export interface AddTargetPortal {
   readonly type: 'addTargetPortal';
   readonly node: string;
   readonly address: string;
 }
 
-/** The initiator asks the portal for its targets at once. */
+/** The portal must be reachable, because the initiator runs target discovery immediately. */
 function portalAnswers(world: World, node: string, address: string): Refusal {
   const { id } = theNode(world, node);
   const isThere = allPortals(world).some(
@@ -24,7 +24,7 @@ function portalAnswers(world: World, node: string, address: string): Refusal {
   return refuseIf(!isThere, 'iscsi.portalUnreachable', { node, address });
 }
 
-/** Tells the computer's iSCSI initiator of a target portal, which tells it of its array (T-18). */
+/** Adds a target portal to a computer's iSCSI initiator, which then discovers the storage array (T-18). */
 export const addTargetPortal: CommandSpec<AddTargetPortal> = {
   type: 'addTargetPortal',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), address: z.string() }),

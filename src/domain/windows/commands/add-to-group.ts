@@ -6,7 +6,7 @@ export interface AddToGroup extends GroupFields {
   readonly type: 'addToGroup';
 }
 
-/** Makes an account a member of a group of administrators: of the domain, or of one computer (L-47, E-35, E-39b). */
+/** Adds an account to a domain or local administrator group (L-47, E-35, E-39b). */
 export const addToGroup: CommandSpec<AddToGroup> = {
   type: 'addToGroup',
   place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',

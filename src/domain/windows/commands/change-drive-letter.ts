@@ -13,7 +13,10 @@ export interface ChangeDriveLetter {
   readonly letter: string;
 }
 
-/** Gives the volume a letter, on all computers at once: the room keeps one letter a disk (L-44). It is how a computer mounts what another one formatted (L-57). */
+/**
+ * Assigns a drive letter. The simulation stores one letter per disk, so the change applies to all computers
+ * (L-44). This is also how a computer mounts a volume that was formatted elsewhere (L-57).
+ */
 export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
   type: 'changeDriveLetter',
   schema: () =>

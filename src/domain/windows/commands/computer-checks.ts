@@ -4,12 +4,11 @@ import type { World } from '../../core/world.ts';
 import { isRunning, runningJobs } from '../computers.ts';
 import type { ComputerNode } from '../world.ts';
 
-/** The computer exists. */
 export function knownNode(world: World, name: string): Refusal {
   return refuseIf(nodeNamed(world, name) === undefined, 'node.unknown', { node: name });
 }
 
-/** The computer exists and Windows runs on it. */
+/** Checks that the computer exists and is running Windows. */
 export function runningNode(world: World, name: string): Refusal {
   const node = nodeNamed(world, name);
   return (
@@ -18,13 +17,13 @@ export function runningNode(world: World, name: string): Refusal {
   );
 }
 
-/** No wizard or Setup works on the computer. */
+/** Checks that no job, such as a wizard or Setup, is running on the computer. */
 export function noJob(world: World, name: string): Refusal {
   const node = nodeNamed(world, name);
   return refuseIf(node !== undefined && runningJobs(world, node).length > 0, 'job.running', { node: name });
 }
 
-/** NetBIOS names: 15 characters, letters, digits and hyphens (L-54). */
+/** Checks that a NetBIOS name consists of 1 to 15 letters, digits and hyphens (L-54). */
 export function goodNetbiosName(name: string): Refusal {
   return (
     refuseIf(name.trim() === '', 'name.empty') ??
@@ -33,10 +32,10 @@ export function goodNetbiosName(name: string): Refusal {
   );
 }
 
-/** A path below HKEY_LOCAL_MACHINE, without a backslash in front or at the end. */
+/** Checks for a path relative to HKEY_LOCAL_MACHINE, with no leading or trailing backslash. */
 export function goodRegistryKey(key: string): Refusal {
   return refuseIf(!/^[^\\]+(\\[^\\]+)*$/.test(key), 'registry.keyInvalid', { key });
 }
 
-/** The computer of a command that was allowed. */
+/** Returns the named computer. Throws if it does not exist, so call this only after validation. */
 export const theNode = (world: World, name: string): ComputerNode => must(nodeNamed(world, name));

@@ -11,16 +11,16 @@ import { connectionOf, goodConnectionName } from './connection-names.ts';
 export interface ConfigureConnection {
   readonly type: 'configureConnection';
   readonly node: string;
-  /** The LAN port's own name, `nic1`. */
+  /** The LAN port name, such as `nic1`. */
   readonly adapter: string;
   readonly name: string;
   readonly address: string;
   readonly mask: string;
-  /** Further ones, in the order of the list; absent = none. */
+  /** Additional IP addresses in display order, if any. */
   readonly moreAddresses?: BoundAddress[];
   readonly gateway: string;
   readonly dns: string[];
-  /** In the order of use; absent = none. */
+  /** WINS servers in order of use, if any. */
   readonly wins?: string[];
   readonly registerInDns: boolean;
   readonly netbios: boolean;
@@ -37,7 +37,7 @@ function goodServers({ dns, wins = [] }: ConfigureConnection): Refusal {
   );
 }
 
-/** Further addresses stand beside one of the connection's own, each once and each with a mask that fits it. */
+/** Additional addresses require a static primary address. Each must be unique and valid for its mask. */
 function goodMoreAddresses({ address: first, moreAddresses = [] }: ConfigureConnection): Refusal {
   const wrong = moreAddresses.find(
     ({ address, mask }) => !isValidAddress(address) || !isHostOf(address, mask),
@@ -51,7 +51,10 @@ function goodMoreAddresses({ address: first, moreAddresses = [] }: ConfigureConn
   );
 }
 
-/** The property sheet's own checks. Without an address the adapter waits for DHCP, which this room does not have (W-29). */
+/**
+ * Applies the checks of the TCP/IP property sheet. An empty address selects DHCP, although the simulation has
+ * no DHCP server (W-29).
+ */
 function goodNumbers(command: ConfigureConnection): Refusal {
   const { address, mask, gateway } = command;
   if (address === '') {
@@ -72,7 +75,10 @@ function goodNumbers(command: ConfigureConnection): Refusal {
   );
 }
 
-/** Name and TCP/IP properties of a network connection (W-28 to W-33). Unwise settings are taken; the wizards' analysis warns of them. */
+/**
+ * Sets a network connection's name and TCP/IP properties (W-28 to W-33). Settings that are valid but not
+ * recommended are accepted. The cluster wizards warn about them during analysis.
+ */
 export const configureConnection: CommandSpec<ConfigureConnection> = {
   type: 'configureConnection',
   schema: () =>

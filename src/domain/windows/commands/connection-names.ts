@@ -5,7 +5,7 @@ import type { World } from '../../core/world.ts';
 import { nicsOf } from '../computers.ts';
 import type { Nic } from '../world.ts';
 
-/** The connection of a computer that a command means by the LAN port's own name. */
+/** Finds a computer's network connection by its LAN port name. */
 export function connectionOf(
   world: World,
   { node: name, adapter }: { readonly node: string; readonly adapter: string },
@@ -16,10 +16,10 @@ export function connectionOf(
   return nicsOf(world, node).find((nic) => nic.port === portId(device.name, adapter));
 }
 
-/** Longest name that the Network Connections folder takes. */
+/** The maximum name length in Network Connections. */
 const longestName = 255;
 
-/** A name that no other connection of the computer has, such as the folder takes it. */
+/** Checks that a connection name is valid and unique on its computer. */
 export function goodConnectionName(world: World, nic: Nic, name: string): Refusal {
   const taken = rows(world, 'nic').some(
     (other) =>

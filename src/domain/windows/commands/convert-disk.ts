@@ -15,7 +15,7 @@ export interface ConvertDisk {
   readonly to: 'basic' | 'dynamic' | 'mbr';
 }
 
-/** A volume survives the way to a dynamic disk, not the way back: only an empty disk becomes basic again. */
+/** Converting to a dynamic disk preserves the volume. Converting to basic or MBR requires an empty disk. */
 function convertible(world: World, { disk, to }: ConvertDisk): Refusal {
   const row = theDisk(world, disk);
   const { dynamic = false, gpt = false, volume } = row;
@@ -28,7 +28,10 @@ function convertible(world: World, { disk, to }: ConvertDisk): Refusal {
   return refuseIf(!dynamic, 'disk.alreadyBasic', { disk }) ?? stillThere;
 }
 
-/** Makes a basic disk dynamic, or an empty dynamic one basic again, as the disks of a cluster have to be (L-31); or an empty one with a GPT one with an MBR (L-33). */
+/**
+ * Converts a disk between basic and dynamic, or from GPT to MBR. Cluster disks must be basic (L-31) and use
+ * MBR (L-33).
+ */
 export const convertDisk: CommandSpec<ConvertDisk> = {
   type: 'convertDisk',
   schema: () =>

@@ -6,14 +6,14 @@ import { volumeName } from '../volumes.ts';
 import { theNode } from './computer-checks.ts';
 import { notBeingFormatted, notClusterDisk, sharedUse, theDisk, usableDisk } from './disk-support.ts';
 
-/** To NTFS, the only way that there is. */
+/** The target file system is always NTFS. */
 export interface ConvertFileSystem {
   readonly type: 'convertFileSystem';
   readonly node: string;
   readonly disk: number;
 }
 
-/** Makes an NTFS volume of one with FAT32, as a cluster demands (L-32). What is on it stays; there is no way back. */
+/** Converts FAT32 to NTFS, which clusters require (L-32). This preserves the data and cannot be undone. */
 export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
   type: 'convertFileSystem',
   schema: () =>

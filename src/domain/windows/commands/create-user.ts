@@ -15,10 +15,10 @@ export interface CreateUser extends AtDesk {
   readonly mustChangePassword: boolean;
 }
 
-/** Longest logon name of the old kind (sAMAccountName). */
+/** The maximum length of a pre-Windows 2000 logon name (sAMAccountName). */
 const longestName = 20;
 
-/** Rules of the logon name: no separators of paths and lists, no dot at the end. */
+/** A logon name cannot contain path or list separators, or end with a period. */
 function goodLogonName(name: string): Refusal {
   return (
     refuseIf(name.trim() === '', 'name.empty') ??
@@ -27,7 +27,7 @@ function goodLogonName(name: string): Refusal {
   );
 }
 
-/** New Object – User in Active Directory Users and Computers, on the domain controller (L-47). */
+/** Creates a user account in Active Directory (L-47). */
 export const createUser: CommandSpec<CreateUser> = {
   type: 'createUser',
   schema: () =>

@@ -18,7 +18,7 @@ export interface DeleteUser extends AtDesk {
   readonly name: string;
 }
 
-/** Deletes a user. Services that log on with the account run on and cannot start again (F-25). */
+/** Deletes a user account. Services that use the account keep running but cannot restart (F-25). */
 export const deleteUser: CommandSpec<DeleteUser> = {
   type: 'deleteUser',
   schema: () => z.strictObject({ name: z.string().check(z.minLength(1)), ...deskField }),

@@ -11,7 +11,7 @@ export interface DeleteVolume {
   readonly disk: number;
 }
 
-/** Takes the volume off the disk, with all that is on it: what stands between a dynamic disk and a basic one (L-31). */
+/** Deletes a volume and its data. This is required before a dynamic disk can revert to basic (L-31). */
 export const deleteVolume: CommandSpec<DeleteVolume> = {
   type: 'deleteVolume',
   schema: () =>

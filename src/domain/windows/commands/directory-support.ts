@@ -10,60 +10,58 @@ import { exchangeDelegations } from '../security.ts';
 import type { Account } from '../world.ts';
 import { mustBeIn } from './logon-support.ts';
 
-/** A command whose giver has to be allowed to: the rights are those of the user who is logged on at the desk where it is given. */
+/** Identifies the computer from which a command is issued. The logged-on user's permissions apply. */
 export interface AtDesk {
-  /** Absent: at the computer that it is about; where it is about none, at a desk of the domain's Administrator. */
+  /** Defaults to the target computer. If there is none, the command runs as the domain Administrator. */
   readonly from?: string;
 }
 
-/** Default domain policy of 2003. */
+/** From the Windows Server 2003 default domain policy. */
 const leastPassword = 7;
 
-/** The domain controller runs. */
 export function directoryAnswers(world: World): Refusal {
   const { controller, domain } = world.directory;
   return refuseIf(!isDeviceOn(world, controller), 'directory.unreachable', { domain });
 }
 
-/** The domain controller runs, and the user at `from` administers the domain. */
+/** Checks that the domain controller is on and that the user logged on at `from` is in Domain Admins. */
 export function administersDomain(world: World, { from }: AtDesk): Refusal {
   return directoryAnswers(world) ?? mustBeIn(world, from, ['Domain Admins']);
 }
 
-/** Schema of {@link AtDesk}. */
+/** Schema fields for {@link CommandOrigin}. */
 export const deskField = { from: z.optional(z.string().check(z.minLength(1))) };
 
-/** The account exists. */
 export function knownAccount(world: World, name: string): Refusal {
   return refuseIf(accountNamed(world, name) === undefined, 'account.unknown', { account: name });
 }
 
-/** The password satisfies the policy of the domain. */
+/** Checks a password against the domain password policy. */
 export function goodPassword(password: string): Refusal {
   return refuseIf(password.length < leastPassword, 'password.tooShort', { least: leastPassword });
 }
 
-/** The account of a command that was allowed. */
+/** Returns the named account. Throws if it does not exist, so call this only after validation. */
 export const theAccount = (world: World, name: string): Account => must(accountNamed(world, name));
 
-/** Changes fields of an account; the Administrator has a row of its own only once something about it was changed. */
+/** Updates an account. Uses `put` because the built-in Administrator has no row until it is first changed. */
 export function changeAccount(tx: Tx, account: Account, fields: Partial<Account>): void {
   tx.put('account', account.id, { ...account, ...fields });
 }
 
-/** Nodes log their Cluster service on with what they remember, which is no longer right (F-25). */
+/** If this is the Cluster service account, marks the password stored on each node as outdated (F-25). */
 export function loseServiceLogon(tx: Tx, { id }: Account): void {
   if (serviceAccount(tx.world)?.id !== id) return;
   for (const node of members(tx.world)) tx.patch('node', node.id, { servicePasswordStale: true });
 }
 
-/** Whether Exchange would have no Full Administrator without this account (E-35). */
+/** Whether the account is the only Exchange Full Administrator (E-35). */
 export function alone(world: World, name: string): boolean {
   const full = exchangeDelegations(world).filter(({ role }) => role === 'fullAdministrator');
   return full.length > 0 && full.every(({ account }) => sameName(account, name));
 }
 
-/** What an account was allowed to goes with it: a new one of the same name is another one. */
+/** Removes an account's roles and rights, so that a new account with the same name cannot inherit them. */
 export function forgetAccount(tx: Tx, { name }: Account): void {
   const without = (list: readonly string[]) => list.filter((entry) => !sameName(entry, name));
   const { directory } = tx.world;

@@ -10,18 +10,18 @@ import { diskOfPath } from '../volumes.ts';
 import type { ComputerNode } from '../world.ts';
 import { runningNode } from './computer-checks.ts';
 
-/** Letters that every server uses itself: its system volume and its CD drive. */
+/** Drive letters reserved on every server for the system volume and CD drive. */
 const localLetters = ['C', 'D'];
 
-/** The disk with this number in Disk Management. */
+/** Finds a disk by its number in Disk Management. */
 export function diskNumbered(world: World, number: number): Disk | undefined {
   return rows(world, 'disk').find((disk) => disk.number === number);
 }
 
-/** The disk of a command that was allowed. */
+/** Returns the disk with this number. Throws if it does not exist, so call this only after validation. */
 export const theDisk = (world: World, number: number): Disk => must(diskNumbered(world, number));
 
-/** `q`, `Q` and `Q:` mean the same drive. */
+/** Normalizes `q`, `Q` and `Q:` to `Q`. */
 export function driveLetter(text: string): string {
   return text.trim().replace(/:$/, '').toUpperCase();
 }
@@ -31,7 +31,10 @@ function hasStorageAdapter(world: World, node: ComputerNode): boolean {
   return ports.some((id) => ['fc', 'scsi'].includes(world.entities.port[id]?.portKind ?? ''));
 }
 
-/** Disk Management on this computer can work on the disk: Windows runs, the disk is in sight and not the cluster's. */
+/**
+ * Checks that Disk Management on this computer can modify the disk. Windows must be running and the disk must
+ * be visible. A cluster disk must also be mounted on this node.
+ */
 export function usableDisk(world: World, nodeName: string, number: number): Refusal {
   const blind = runningNode(world, nodeName);
   if (blind !== null) return blind;
@@ -50,13 +53,13 @@ export function usableDisk(world: World, nodeName: string, number: number): Refu
   );
 }
 
-/** The disk is none of the cluster's, not even of a node that holds it right now: the cluster would lose it. */
+/** Rejects a cluster disk, even on its owner node, because the operation would break the resource. */
 export function notClusterDisk(world: World, node: string, disk: number): Refusal {
   const isResource = diskResource(world, theDisk(world, disk).id) !== undefined;
   return refuseIf(isResource, 'disk.heldByCluster', { node, disk });
 }
 
-/** No format of the disk is going on, on any computer. */
+/** Checks that no computer is formatting the disk. */
 export function notBeingFormatted(world: World, disk: number): Refusal {
   const job = rows(world, 'job').find(
     ({ jobKind, state, payload }) =>
@@ -66,7 +69,7 @@ export function notBeingFormatted(world: World, disk: number): Refusal {
   return refuseIf(job !== undefined, 'job.running', { node });
 }
 
-/** The letter is one that a shared volume may bear and that no other volume has (L-14, L-44). */
+/** Checks that a drive letter is valid for a shared volume and is not already in use (L-14, L-44). */
 export function freeLetter(world: World, text: string, number: number): Refusal {
   const letter = driveLetter(text);
   const other = diskWithLetter(world, letter);
@@ -84,7 +87,7 @@ export function freeLetter(world: World, text: string, number: number): Refusal 
   );
 }
 
-/** A warning for each Exchange server with databases or logs on the disk: under another letter it does not find them. */
+/** Returns a warning for each Exchange server whose database or log paths use the disk's drive letter. */
 export function mailUnderLetter(world: World, number: number): readonly Reason[] {
   const disk = diskNumbered(world, number);
   const letter = disk?.volume?.letter ?? '';
@@ -99,7 +102,10 @@ export function mailUnderLetter(world: World, number: number): readonly Reason[]
     .map(({ name }) => ({ reason: 'letter.mailFiles', params: { letter, server: name } }));
 }
 
-/** A warning for each other computer that runs and sees the disk: until a cluster guards it, both write as they like (L-41, L-56). */
+/**
+ * Returns a warning for each other running computer that can see the disk. Nothing prevents simultaneous
+ * writes until a cluster manages the disk (L-41, L-56).
+ */
 export function sharedUse(world: World, nodeName: string, number: number): readonly Reason[] {
   const disk = diskNumbered(world, number);
   if (disk === undefined) return [];

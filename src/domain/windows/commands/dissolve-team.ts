@@ -9,7 +9,7 @@ import { teamWith } from '../teams.ts';
 import type { Nic } from '../world.ts';
 import { runningNode } from './computer-checks.ts';
 
-/** `adapter`: one of the team. */
+/** `adapter` can be any member of the team. */
 export interface DissolveTeam {
   readonly type: 'dissolveTeam';
   readonly node: string;
@@ -21,7 +21,7 @@ function teamOf(world: World, { node, adapter }: DissolveTeam): Nic | undefined 
   return device === undefined ? undefined : teamWith(world, portId(device.name, adapter));
 }
 
-/** Takes a team of network adapters apart: the first one keeps the settings, the others have none (W-36). */
+/** Dissolves a NIC team. The first adapter keeps the settings, and the others are unconfigured (W-36). */
 export const dissolveTeam: CommandSpec<DissolveTeam> = {
   type: 'dissolveTeam',
   schema: () =>

@@ -28,13 +28,12 @@ export interface FormatVolume {
   readonly disk: number;
   readonly fileSystem: 'NTFS' | 'FAT32';
   readonly label: string;
-  /** Empty for a volume that gets a folder instead. */
+  /** Empty if the volume uses a mount point instead of a drive letter. */
   readonly letter: string;
-  /** `S:\Logs`, a folder of another shared disk (L-14). */
+  /** A folder on another shared disk, such as `S:\Logs` (L-14). */
   readonly mountPath?: string;
 }
 
-/** Longest labels of the two file systems. */
 const longestLabel = { NTFS: 32, FAT32: 11 } as const;
 
 function goodLabel({ label, fileSystem }: FormatVolume): Refusal {
@@ -45,7 +44,7 @@ function goodLabel({ label, fileSystem }: FormatVolume): Refusal {
   );
 }
 
-/** A letter that is free, or a folder, or the folder in which the volume is mounted already (L-14). */
+/** Checks that the volume will have an available drive letter or a new or existing mount point (L-14). */
 function freePlace(world: World, { node, disk, letter, mountPath }: FormatVolume): Refusal {
   if (letter !== '') return freeLetter(world, letter, disk);
   if (mountPath !== undefined) return goodMountPath(world, node, mountPath, disk);
@@ -53,7 +52,7 @@ function freePlace(world: World, { node, disk, letter, mountPath }: FormatVolume
   return stays ? null : freeLetter(world, letter, disk);
 }
 
-/** What the dialog would say before it begins: data will go, others write too, the cluster wants NTFS. */
+/** Warns about data loss, access from other computers and file systems that a cluster cannot use. */
 function warningsOf(world: World, { node, disk, fileSystem }: FormatVolume): readonly Reason[] {
   const { volume } = theDisk(world, disk);
   const warnings: Reason[] = [...sharedUse(world, node, disk)];
@@ -66,7 +65,7 @@ function warningsOf(world: World, { node, disk, fileSystem }: FormatVolume): rea
   return warnings;
 }
 
-/** Makes one volume over the whole disk and formats it. A volume that is there already is lost. */
+/** Creates and formats a volume that fills the disk. Any existing volume is erased. */
 export const formatVolume: CommandSpec<FormatVolume> = {
   type: 'formatVolume',
   schema: () =>
@@ -124,7 +123,7 @@ declare module '../world.ts' {
   }
 }
 
-/** The format is over: the volume stands, or a code tells why not. */
+/** Completes a format job. Returns null on success, or an error code. */
 export function finishFormatVolume(tx: Tx, job: JobOf<'formatVolume'>): string | null {
   const fields = job.payload as FieldsOf<FormatVolume>;
   const { disk: number, fileSystem, label, letter, mountPath } = fields;

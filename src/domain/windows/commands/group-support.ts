@@ -21,7 +21,7 @@ import {
 } from './directory-support.ts';
 import { mustAdministerNode } from './logon-support.ts';
 
-/** An account and a group of administrators: with `node` that of the computer, else one of the domain. */
+/** An account and an administrator group: a local group if `node` is set, or otherwise a domain group. */
 export interface GroupFields extends AtDesk {
   readonly group: DomainGroup | typeof localAdministratorsGroup;
   readonly account: string;
@@ -70,7 +70,7 @@ function isLastMember(world: World, group: DomainGroup, account: string): boolea
 
 function judgeDomain(world: World, command: GroupCommand, wanted: boolean): Verdict {
   const account = principalName(world, command.account);
-  // Without a computer there is no local group.
+  // The command names no computer, so it must refer to a domain group.
   const group = domainGroups.find((name) => name === command.group);
   if (group === undefined) return judge([() => refuseIf(true, 'group.unknown', { group: command.group })]);
   return judge([
@@ -93,7 +93,7 @@ function setDomain(tx: Tx, row: Account, group: DomainGroup, wanted: boolean): v
   changeAccount(tx, row, { groups });
 }
 
-/** What joining a group and leaving it have in common. */
+/** Builds the shared implementation of `addToGroup` and `removeFromGroup`. */
 export function groupCommand(
   wanted: boolean,
 ): Pick<CommandSpec<GroupCommand>, 'schema' | 'query' | 'execute'> {

@@ -9,7 +9,7 @@ export interface InitialiseDisk {
   readonly disk: number;
 }
 
-/** Writes a signature and makes the disk a basic one (L-31, L-33). */
+/** Writes a disk signature and initializes the disk as a basic disk (L-31, L-33). */
 export const initialiseDisk: CommandSpec<InitialiseDisk> = {
   type: 'initialiseDisk',
   schema: () =>

@@ -9,23 +9,22 @@ import { startJob } from '../jobs.ts';
 import type { JobOf, ServicePack } from '../world.ts';
 import { noJob, runningNode, theNode } from './computer-checks.ts';
 
-/** What a component cannot do without comes along (E-33). */
 export interface InstallServicePack {
   readonly type: 'installServicePack';
   readonly node: string;
   readonly pack: ServicePack;
 }
 
-/** It takes half as long as Windows itself [SIM]. */
+/** A service pack takes half as long to install as Windows [SIM]. */
 const durationMs = ({ timing }: World): number => Math.trunc(timing.installWindowsMs / 2);
 
-/** What is on the computer, or will be after its restart; 0 = Windows as it was first released. */
+/** Returns the service pack level, including one that is pending a restart, or 0 if there is none. */
 function levelOf(world: World, name: string): number {
   const { servicePack, servicePackAfterRestart } = theNode(world, name);
   return servicePackAfterRestart ?? servicePack ?? 0;
 }
 
-/** E-76: before a node is patched its groups are moved away, since it has to be restarted. */
+/** Warns if the node owns groups. They should be moved first, because it must be restarted (E-76). */
 function warningsOf(world: World, name: string): readonly Reason[] {
   const { id } = theNode(world, name);
   const groups = rows(world, 'group').filter(({ owner }) => owner === id).length;
@@ -38,7 +37,7 @@ declare module '../world.ts' {
   }
 }
 
-/** The files are on the disk; Windows works with them from its next start on. */
+/** Completes the installation. The service pack takes effect at the next restart. */
 export function finishInstallServicePack(tx: Tx, job: JobOf<'installServicePack'>): null {
   const pack = job.payload.pack as ServicePack;
   tx.patch('node', job.node, { servicePackAfterRestart: pack });
@@ -46,7 +45,10 @@ export function finishInstallServicePack(tx: Tx, job: JobOf<'installServicePack'
   return null;
 }
 
-/** Windows Server 2003 Service Pack Setup from a CD in the room: the same level on all nodes, one node after the other (E-76, F-30). */
+/**
+ * Installs a Windows Server 2003 service pack from an available CD. All nodes should be updated to the same
+ * level, one at a time (E-76, F-30).
+ */
 export const installServicePack: CommandSpec<InstallServicePack> = {
   type: 'installServicePack',
   schema: () =>

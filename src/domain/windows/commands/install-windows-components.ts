@@ -7,6 +7,7 @@ import { startJob } from '../jobs.ts';
 import type { JobOf, WindowsComponent } from '../world.ts';
 import { noJob, runningNode, theNode } from './computer-checks.ts';
 
+/** Dependencies of the selected components are installed automatically (E-33). */
 export interface InstallWindowsComponents {
   readonly type: 'installWindowsComponents';
   readonly node: string;
@@ -19,7 +20,7 @@ declare module '../world.ts' {
   }
 }
 
-/** The wizard has finished: the components are there, with what they cannot do without. */
+/** Completes the job by adding the selected components and their dependencies. */
 export function finishInstallWindowsComponents(tx: Tx, job: JobOf<'installWindowsComponents'>): null {
   const { node, components } = job.payload;
   const { id, windowsComponents: before } = theNode(tx.world, node);
@@ -27,7 +28,7 @@ export function finishInstallWindowsComponents(tx: Tx, job: JobOf<'installWindow
   return null;
 }
 
-/** Windows Components wizard on one computer: what Exchange Setup wants to find there (E-33). */
+/** Installs Windows components that are prerequisites for Exchange Setup (E-33). */
 export const installWindowsComponents: CommandSpec<InstallWindowsComponents> = {
   type: 'installWindowsComponents',
   schema: () => z.strictObject({ node: z.string(), components: z.array(z.enum(windowsComponents)) }),

@@ -12,7 +12,7 @@ import { startJob } from '../jobs.ts';
 import type { JobOf, JobStep, WindowsEdition } from '../world.ts';
 import { goodNetbiosName, knownNode, noJob, theNode } from './computer-checks.ts';
 
-/** `name` and `workgroup` as typed in Setup; the password is the local administrator's. */
+/** The values entered in Windows Setup. `password` is for the local Administrator account. */
 export interface InstallWindows {
   readonly type: 'installWindows';
   readonly node: string;
@@ -22,7 +22,7 @@ export interface InstallWindows {
   readonly password: string;
 }
 
-/** Setup runs from the CD on a server that is on, or is started on the desktop of the Windows that it will replace. */
+/** Setup requires a server that has booted from CD or is running Windows, and is not a cluster member. */
 function setupCanRun(world: World, name: string): Refusal {
   const node = theNode(world, name);
   const state = computerState(world, node.id);
@@ -32,7 +32,7 @@ function setupCanRun(world: World, name: string): Refusal {
   );
 }
 
-/** No other computer, no controller and no cluster has the name (L-54). */
+/** Checks that no other computer, domain controller or cluster uses the name (L-54). */
 function freeComputerName(world: World, node: string, wanted: string): Refusal {
   const controller = deviceNamed(world, wanted);
   const taken =
@@ -46,7 +46,7 @@ function freeComputerName(world: World, node: string, wanted: string): Refusal {
   return refuseIf(taken, 'name.taken', { name: wanted });
 }
 
-/** A workgroup obeys the rules of a computer's name; the refusal says which of the two is meant. */
+/** Applies the computer name rules to a workgroup name, and identifies the field in any rejection. */
 function goodWorkgroup(workgroup: string): Refusal {
   const refusal = goodNetbiosName(workgroup);
   return refusal === null ? null : { ...refusal, params: { ...refusal.params, field: 'workgroup' } };
@@ -80,7 +80,7 @@ declare module '../world.ts' {
   }
 }
 
-/** The last restart of Setup: a new Windows outside of the domain, whose connections wait for DHCP. */
+/** Completes Setup and boots the new installation, which is in a workgroup and configured for DHCP. */
 export function finishInstallWindows(tx: Tx, job: JobOf<'installWindows'>): null {
   const { edition, name, workgroup } = job.payload;
   tx.patch('node', job.node, { edition, name, workgroup });
@@ -89,7 +89,7 @@ export function finishInstallWindows(tx: Tx, job: JobOf<'installWindows'>): null
   return null;
 }
 
-/** Windows Setup from the CD: on a bare server, or over a Windows of which nothing stays (L-1 to L-4, L-45). */
+/** Performs a clean installation of Windows from CD, erasing any existing one (L-1 to L-4, L-45). */
 export const installWindows: CommandSpec<InstallWindows> = {
   type: 'installWindows',
   schema: () =>

@@ -8,7 +8,7 @@ import type { IscsiTarget } from '../iscsi-world.ts';
 import type { ComputerNode } from '../world.ts';
 import { theNode } from './computer-checks.ts';
 
-/** The initiator of the computer has been told of the array by one of the portals that were added. */
+/** Checks that the computer's initiator has discovered the target, which is named after its storage array. */
 export function knownTarget(world: World, nodeName: string, target: string): Refusal {
   const node = nodeNamed(world, nodeName);
   const names =
@@ -17,14 +17,14 @@ export function knownTarget(world: World, nodeName: string, target: string): Ref
   return refuseIf(!isKnown, 'iscsi.targetUnknown', { node: nodeName, target });
 }
 
-/** The array of a command that was allowed. */
+/** Returns the target's storage array ID. Throws if it does not exist, so call this only after validation. */
 export const theTarget = (world: World, target: string): DeviceId => must(deviceNamed(world, target)).id;
 
-/** What the computer's initiator has with the target of a command that was allowed so far. */
+/** Returns the initiator's logon state for a target. The node and target must already be validated. */
 export const targetState = (world: World, node: string, target: string): IscsiTarget | undefined =>
   iscsiTarget(theNode(world, node), theTarget(world, target));
 
-/** Notes what the initiator has with a target from now on; null = nothing any more. */
+/** Stores the initiator's logon state for a target, or removes it if `target` is null. */
 export function putTarget(tx: Tx, node: ComputerNode, array: DeviceId, target: IscsiTarget | null): void {
   const iscsi = initiatorOf(node);
   const others = iscsi.targets.filter((other) => other.array !== array);

@@ -7,18 +7,17 @@ import { reachesDirectory } from '../network.ts';
 import type { Directory } from '../world.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 
-/** By the domain's DNS name or its short one; takes effect when Windows starts next. */
+/** `domain` is the domain's DNS name or NetBIOS name. */
 export interface JoinDomain {
   readonly type: 'joinDomain';
   readonly node: string;
   readonly domain: string;
 }
 
-/** The domain answers to its DNS name and to its short one. */
 const means = ({ domain, netbiosName }: Directory, name: string): boolean =>
   sameName(domain, name) || sameName(netbiosName, name);
 
-/** Makes a computer a member of the domain, as every node of a cluster has to be (L-46). It is one from its next start on. */
+/** Joins a computer to the domain, as required for cluster nodes (L-46). Takes effect after a restart. */
 export const joinDomain: CommandSpec<JoinDomain> = {
   type: 'joinDomain',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), domain: z.string() }),

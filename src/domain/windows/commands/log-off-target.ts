@@ -14,7 +14,7 @@ export interface LogOffTarget {
   readonly target: string;
 }
 
-/** No volume of the target is mounted on the computer. */
+/** Checks that the computer has none of the target's volumes mounted. */
 function nothingInUse(world: World, node: NodeId, array: DeviceId): Refusal {
   const used = rows(world, 'disk').find(
     (disk) => disk.array === array && diskHolders(world, disk.id).includes(node),
@@ -25,7 +25,7 @@ function nothingInUse(world: World, node: NodeId, array: DeviceId): Refusal {
   });
 }
 
-/** Logs the computer's iSCSI initiator off from a target; a persistent one comes back when the system boots (T-18). */
+/** Logs the iSCSI initiator off from a target. A persistent target reconnects at the next boot (T-18). */
 export const logOffTarget: CommandSpec<LogOffTarget> = {
   type: 'logOffTarget',
   schema: () =>

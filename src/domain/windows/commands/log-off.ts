@@ -8,7 +8,10 @@ export interface LogOff {
   readonly node: string;
 }
 
-/** Start ▸ Log Off: programs close, services run on. The computer then waits for somebody to log on, also after a restart. */
+/**
+ * Logs the user off. Programs close, but services keep running. From then on, the computer requires an
+ * interactive logon, even after a restart.
+ */
 export const logOff: CommandSpec<LogOff> = {
   type: 'logOff',
   schema: () => nameOnly('node'),

@@ -5,7 +5,7 @@ import { reachedPortals } from '../iscsi.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 import { knownTarget, putTarget, targetState, theTarget } from './iscsi-support.ts';
 
-/** `persistent`: the connection is restored when the system boots. */
+/** If `persistent` is true, the connection is restored when Windows starts. */
 export interface LogOnTarget {
   readonly type: 'logOnTarget';
   readonly node: string;
@@ -13,7 +13,10 @@ export interface LogOnTarget {
   readonly persistent: boolean;
 }
 
-/** Logs the computer's iSCSI initiator on to a target, whose disks it sees from then on: until it restarts, or persistently (T-18). */
+/**
+ * Logs the iSCSI initiator on to a target, which makes its disks visible. The connection lasts until the next
+ * restart unless it is persistent (T-18).
+ */
 export const logOnTarget: CommandSpec<LogOnTarget> = {
   type: 'logOnTarget',
   schema: () =>

@@ -12,19 +12,19 @@ import type { Account, ComputerNode } from '../world.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 import { changeAccount, goodPassword, loseServiceLogon } from './directory-support.ts';
 
-/** At the computer's screen. `account`: `clussvc`, `CORP\\clussvc` or, of the computer itself, `NODE1\\Administrator`. */
+/** `account` is a domain account (`clussvc` or `CORP\clussvc`) or a local one (`NODE1\Administrator`). */
 export interface LogOn {
   readonly type: 'logOn';
   readonly node: string;
   readonly account: string;
   readonly password: string;
-  /** For an account that has to change its password first. */
+  /** Required if the user must change their password at logon. */
   readonly newPassword?: string;
 }
 
 const isLocal = (node: ComputerNode, account: string): boolean => sameName(account, localAdministrator(node));
 
-/** Windows keeps who has logged on before; the Administrator has, when it was set up. */
+/** Windows caches the credentials of previous users. Administrator is cached from the initial setup. */
 function isKnown({ knownUsers = [] }: ComputerNode, name: string): boolean {
   return ['Administrator', ...knownUsers].some((user) => sameName(user, name));
 }
@@ -38,7 +38,7 @@ function passwordRefusal(account: Account, { newPassword }: LogOn): Refusal {
   );
 }
 
-/** Windows does not say whether the name or the password is wrong. */
+/** Validates a domain logon. As in Windows, an unknown name and a wrong password give the same error. */
 function domainRefusal(world: World, node: ComputerNode, command: LogOn): Refusal {
   const name = principalName(world, command.account);
   const account = accountNamed(world, name);
@@ -58,7 +58,7 @@ function logonRefusal(world: World, command: LogOn): Refusal {
   return refuseIf(command.password !== givenPassword, 'logon.failed', { account: command.account });
 }
 
-/** The new password counts in the directory, and so for a Cluster service that logs on with the account (F-25). */
+/** Changes the password in Active Directory, which also affects a Cluster service that uses it (F-25). */
 function changePassword(tx: Tx, account: Account, newPassword: string | undefined): void {
   if (!account.mustChangePassword || newPassword === undefined) return;
   loseServiceLogon(tx, account);
@@ -66,7 +66,7 @@ function changePassword(tx: Tx, account: Account, newPassword: string | undefine
   tx.emit('account.passwordReset', account.id, { account: account.name });
 }
 
-/** Log On to Windows at a server's screen. What is done there from then on is done with the rights of this account (E-35, L-47). */
+/** Logs a user on to a server. Later commands issued there run with that user's rights (E-35, L-47). */
 export const logOn: CommandSpec<LogOn> = {
   type: 'logOn',
   schema: () =>

@@ -5,14 +5,14 @@ import type { DomainGroup } from '../principals.ts';
 import { exchangeRoleOf, isInDomainGroup, isLocalAdministrator, loggedOnUser } from '../security.ts';
 import { knownNode, theNode } from './computer-checks.ts';
 
-/** Who gives a command at this computer; outside of the room the Administrator of the domain does. */
+/** Returns the user logged on at `from`, or the domain Administrator if no computer is specified. */
 function userAt(world: World, from: string | undefined): string | null {
   if (from === undefined) return 'Administrator';
   const node = nodeNamed(world, from);
   return node === undefined ? null : loggedOnUser(node);
 }
 
-/** Somebody is logged on there, and this holds for that user. */
+/** Checks that a user is logged on at `from`, and then runs `check` for that user. */
 function userMust(world: World, from: string | undefined, refusal: (user: string) => Refusal): Refusal {
   const user = userAt(world, from);
   return (
@@ -22,7 +22,7 @@ function userMust(world: World, from: string | undefined, refusal: (user: string
   );
 }
 
-/** The user at `from` administers the computer `node`, which is known to be there (L-47, E-35). */
+/** Checks that the user at `from` is a local administrator on `node`, which must exist (L-47, E-35). */
 export function mustAdministerNode(world: World, from: string | undefined, node: string): Refusal {
   return userMust(world, from, (user) =>
     refuseIf(!isLocalAdministrator(world, theNode(world, node), user), 'logon.notLocalAdministrator', {
@@ -32,7 +32,7 @@ export function mustAdministerNode(world: World, from: string | undefined, node:
   );
 }
 
-/** The user at `from` is in all of these groups (E-39b). */
+/** Checks that the user at `from` belongs to all of the groups (E-39b). */
 export function mustBeIn(world: World, from: string | undefined, groups: readonly DomainGroup[]): Refusal {
   return userMust(world, from, (user) => {
     const missing = groups.find((group) => !isInDomainGroup(world, user, group));
@@ -40,7 +40,7 @@ export function mustBeIn(world: World, from: string | undefined, groups: readonl
   });
 }
 
-/** The user at `from` is Exchange Full Administrator (E-35). */
+/** Checks that the user at `from` is an Exchange Full Administrator (E-35). */
 export function mustRunExchange(world: World, from: string | undefined): Refusal {
   return userMust(world, from, (user) =>
     refuseIf(exchangeRoleOf(world, user) !== 'fullAdministrator', 'exchange.notFullAdministrator', {

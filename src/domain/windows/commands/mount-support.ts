@@ -5,7 +5,7 @@ import type { MountPoint } from '../../hardware/world.ts';
 import { diskHolders } from '../storage.ts';
 import { diskAt } from '../volumes.ts';
 
-/** `S:\Logs`: one folder right below the root of a volume with a letter. */
+/** Matches a folder directly under a drive root, such as `S:\Logs`. */
 const folderPath = /^([A-Za-z]):\\([^\\/:*?"<>|]+)\\?$/;
 
 function partsOf(path: string): { readonly letter: string; readonly folder: string } | null {
@@ -13,7 +13,7 @@ function partsOf(path: string): { readonly letter: string; readonly folder: stri
   return letter === undefined || folder === undefined ? null : { letter, folder: folder.trim() };
 }
 
-/** The folder is an empty one on an NTFS volume of another shared disk that this computer has mounted (L-14, L-15). */
+/** Checks that the path is an unused folder on another shared NTFS volume mounted here (L-14, L-15). */
 export function goodMountPath(world: World, nodeName: string, path: string, number: number): Refusal {
   const parts = partsOf(path);
   if (parts === null) return refuseIf(true, 'mount.pathInvalid', { path });
@@ -38,7 +38,7 @@ export function goodMountPath(world: World, nodeName: string, path: string, numb
   );
 }
 
-/** The place that a path means which was found to be good. */
+/** Converts a validated path to a mount point. */
 export function mountAt(world: World, path: string): MountPoint {
   const { letter, folder } = must(partsOf(path) ?? undefined);
   return { disk: must(diskWithLetter(world, letter)).id, folder };

@@ -7,13 +7,12 @@ import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
 import { computerOn, computerState, isRunning } from '../computers.ts';
 
-/** On when off; a running server begins an orderly shutdown. */
 export interface PressPowerButton {
   readonly type: 'pressPowerButton';
   readonly device: string;
 }
 
-/** A short press reaches Windows only while Windows runs: not while it boots, shuts down or hangs. */
+/** Windows ignores a short press while it is starting, shutting down or hung. */
 function canTakePress(world: World, device: Device): Refusal {
   if (!isDeviceOn(world, device.id)) {
     return refuseIf(!hasPower(world, device.id), 'device.noPower', { device: device.name });
@@ -25,7 +24,7 @@ function canTakePress(world: World, device: Device): Refusal {
   return refuseIf(deaf, 'node.notRunning', { node: computer?.name ?? device.name });
 }
 
-/** A short press: switches on what is off, shuts Windows down in order where it runs, switches an array off. */
+/** Briefly presses the power button to turn a device on, shut Windows down or turn a storage array off. */
 export const pressPowerButton: CommandSpec<PressPowerButton> = {
   type: 'pressPowerButton',
   schema: () => nameOnly('device'),

@@ -7,7 +7,7 @@ import type { JobOf } from '../world.ts';
 import { theNode } from './computer-checks.ts';
 import { atSetup } from './text-setup-support.ts';
 
-/** Windows from the CD, nothing else. */
+/** Reinstalls only the operating system and restores no configuration. */
 export interface ReinstallWindows {
   readonly type: 'reinstallWindows';
   readonly node: string;
@@ -19,7 +19,7 @@ declare module '../world.ts' {
   }
 }
 
-/** Windows is there and nothing else: no domain, no addresses, no Exchange, and of the cluster it has never heard. */
+/** Completes the job. The computer has no domain, IP, Exchange or cluster configuration. */
 export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): null {
   const node = theNode(tx.world, String(job.payload.node));
   const { id, name, device, edition, clusterMember, nodeNumber, paused, backups, clockOffsetMs } = node;
@@ -48,7 +48,7 @@ export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): 
   return null;
 }
 
-/** Windows Server 2003 from its CD, under the old name: what is left to do without a set for recovery. */
+/** Reinstalls Windows from CD with the same computer name, for recovery without an ASR set. */
 export const reinstallWindows: CommandSpec<ReinstallWindows> = {
   type: 'reinstallWindows',
   schema: () => nameOnly('node'),

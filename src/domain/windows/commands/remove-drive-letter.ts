@@ -18,14 +18,14 @@ export interface RemoveDriveLetter {
   readonly disk: number;
 }
 
-/** The volume bears its letter on this computer. */
+/** Checks that the volume is mounted with a drive letter on this computer. */
 function hasLetter(world: World, node: string, number: number): Refusal {
   const disk = theDisk(world, number);
   const isHere = diskHolders(world, disk.id).includes(must(nodeNamed(world, node)).id);
   return refuseIf(!isHere || (disk.volume?.letter ?? '') === '', 'letter.none', { disk: number, node });
 }
 
-/** What loses its files with the letter: volumes in folders below it, and databases of Exchange. */
+/** Warns about programs, mount points and Exchange databases that depend on the drive letter. */
 function warningsOf(world: World, number: number): readonly Reason[] {
   const { id, volume } = theDisk(world, number);
   const letter = volume?.letter ?? '';
@@ -35,7 +35,7 @@ function warningsOf(world: World, number: number): readonly Reason[] {
   return [{ reason: 'letter.programsRely', params: { letter } }, ...below, ...mailUnderLetter(world, number)];
 }
 
-/** This computer has the volume no longer; another one that has it mounted without a cluster keeps it under its letter. */
+/** Removes the letter on this computer. A nonclustered volume keeps it if another computer has it mounted. */
 function dropFrom(tx: Tx, node: ComputerNode, { id, mountedOn, volume }: Disk): void {
   const isGuarded = diskResource(tx.world, id) !== undefined;
   const inFolder = volume?.mountedAt !== undefined;
@@ -46,8 +46,8 @@ function dropFrom(tx: Tx, node: ComputerNode, { id, mountedOn, volume }: Disk): 
 }
 
 /**
- * Takes the letter off the volume; what is on it stays. A disk of the cluster stays online without one (GK), since the cluster
- * knows it by its signature; whatever looks for files under the letter does not find them any more.
+ * Removes a volume's drive letter without deleting data. A cluster disk stays online because the cluster
+ * identifies it by signature [GK], but paths that use the letter stop working.
  */
 export const removeDriveLetter: CommandSpec<RemoveDriveLetter> = {
   type: 'removeDriveLetter',

@@ -6,7 +6,9 @@ export interface RemoveFromGroup extends GroupFields {
   readonly type: 'removeFromGroup';
 }
 
-/** Takes an account out of a group of administrators. Who is logged on or runs as a service notices it at its next start (F-26). */
+/**
+ * Removes an account from an administrator group. A running service is unaffected until it restarts (F-26).
+ */
 export const removeFromGroup: CommandSpec<RemoveFromGroup> = {
   type: 'removeFromGroup',
   place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',

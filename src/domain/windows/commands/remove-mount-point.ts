@@ -11,7 +11,7 @@ export interface RemoveMountPoint {
   readonly disk: number;
 }
 
-/** Takes the volume out of its folder; what is on it stays. */
+/** Unmounts a volume from its folder without deleting data. */
 export const removeMountPoint: CommandSpec<RemoveMountPoint> = {
   type: 'removeMountPoint',
   schema: () =>

@@ -10,7 +10,7 @@ export interface RemovePersistentTarget {
   readonly target: string;
 }
 
-/** Takes a target off the list of persistent ones: it stays logged on until the computer restarts (T-18). */
+/** Removes a target from the persistent list. An active connection lasts until the next restart (T-18). */
 export const removePersistentTarget: CommandSpec<RemovePersistentTarget> = {
   type: 'removePersistentTarget',
   schema: () =>

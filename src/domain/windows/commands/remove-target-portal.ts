@@ -10,7 +10,7 @@ export interface RemoveTargetPortal {
   readonly address: string;
 }
 
-/** Makes the computer's iSCSI initiator forget a target portal. What it is logged on to stays so (T-18). */
+/** Removes a target portal from the iSCSI initiator. Active connections are unaffected (T-18). */
 export const removeTargetPortal: CommandSpec<RemoveTargetPortal> = {
   type: 'removeTargetPortal',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), address: z.string() }),

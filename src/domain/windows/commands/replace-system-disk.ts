@@ -4,13 +4,12 @@ import { isDeviceOn } from '../../hardware/devices.ts';
 import { computerState } from '../computers.ts';
 import { knownNode, theNode } from './computer-checks.ts';
 
-/** A new disk, empty, in place of the dead one. */
 export interface ReplaceSystemDisk {
   readonly type: 'replaceSystemDisk';
   readonly node: string;
 }
 
-/** A new disk from the shelf in place of the dead one. The server has to be off, and what was on the old disk is gone. */
+/** Replaces a failed system disk with a blank one. The server must be powered off. */
 export const replaceSystemDisk: CommandSpec<ReplaceSystemDisk> = {
   type: 'replaceSystemDisk',
   schema: () => nameOnly('node'),

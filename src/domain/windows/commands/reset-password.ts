@@ -12,7 +12,7 @@ import {
   theAccount,
 } from './directory-support.ts';
 
-/** In the directory only (F-25). */
+/** Changes the password only in Active Directory (F-25). */
 export interface ResetPassword extends AtDesk {
   readonly type: 'resetPassword';
   readonly name: string;
@@ -20,7 +20,7 @@ export interface ResetPassword extends AtDesk {
   readonly mustChangePassword: boolean;
 }
 
-/** Reset Password: in the directory only, so that nodes whose Cluster service uses the account still have the old one (F-25). */
+/** Resets a password. Nodes that run the Cluster service under the account keep the old password (F-25). */
 export const resetPassword: CommandSpec<ResetPassword> = {
   type: 'resetPassword',
   schema: () =>

@@ -8,7 +8,7 @@ export interface RestartComputer {
   readonly node: string;
 }
 
-/** Shuts Windows down in order and starts it again. */
+/** Shuts down Windows cleanly and restarts the computer. */
 export const restartComputer: CommandSpec<RestartComputer> = {
   type: 'restartComputer',
   schema: () => nameOnly('node'),

@@ -8,14 +8,14 @@ import { nicsOf } from '../computers.ts';
 import type { Nic } from '../world.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 
-/** All LAN ports of the computer by their own names, first first (W-37). */
+/** `adapters` lists all of the computer's LAN port names, highest priority first (W-37). */
 export interface SetBindingOrder {
   readonly type: 'setBindingOrder';
   readonly node: string;
   readonly adapters: string[];
 }
 
-/** The connections that are meant, in their order; undefined for an adapter that the computer does not have. */
+/** Maps each adapter name to its connection, or to undefined if the computer has no such adapter. */
 function meant(world: World, { node, adapters }: SetBindingOrder): readonly (Nic | undefined)[] {
   const computer = nodeNamed(world, node);
   const device = computer === undefined ? undefined : world.entities.device[computer.device];
@@ -24,7 +24,10 @@ function meant(world: World, { node, adapters }: SetBindingOrder): readonly (Nic
   return adapters.map((adapter) => own.find(({ id }) => id === nicId(portId(device.name, adapter))));
 }
 
-/** The order in which the network services of a computer use its connections: the public one belongs first (W-37), the opposite of the networks' priority (W-38). */
+/**
+ * Sets the order in which network services use a computer's connections. The public connection should be
+ * first (W-37), which is the reverse of the cluster network priority (W-38).
+ */
 export const setBindingOrder: CommandSpec<SetBindingOrder> = {
   type: 'setBindingOrder',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), adapters: z.array(z.string()) }),

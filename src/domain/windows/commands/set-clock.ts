@@ -11,10 +11,10 @@ export interface SetClock {
   readonly aheadSeconds: number;
 }
 
-/** Furthest that a clock can be set from the right time, in seconds: twelve hours, since only the time of day is set. */
+/** Only the time of day can be set, so the offset cannot exceed 12 hours. */
 const furthest = 43_200;
 
-/** Sets the clock of a computer by hand: from then on it is so many seconds ahead of the domain's, or behind (F-31). */
+/** Sets a computer's clock to `aheadSeconds` ahead of domain time, or behind it if negative (F-31). */
 export const setClock: CommandSpec<SetClock> = {
   type: 'setClock',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), aheadSeconds: z.int() }),

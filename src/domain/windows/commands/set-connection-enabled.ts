@@ -8,12 +8,12 @@ import { connectionOf } from './connection-names.ts';
 export interface SetConnectionEnabled {
   readonly type: 'setConnectionEnabled';
   readonly node: string;
-  /** The LAN port's own name, `nic1`. */
+  /** The LAN port name, such as `nic1`. */
   readonly adapter: string;
   readonly enabled: boolean;
 }
 
-/** Disable and Enable of a network connection: Windows leaves the adapter alone, whatever its cable says. */
+/** Enables or disables a network connection. Windows ignores a disabled adapter even if it has a link. */
 export const setConnectionEnabled: CommandSpec<SetConnectionEnabled> = {
   type: 'setConnectionEnabled',
   schema: () =>

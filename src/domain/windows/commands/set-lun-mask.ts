@@ -7,14 +7,14 @@ import { storagePorts } from '../storage.ts';
 import { knownNode, theNode } from './computer-checks.ts';
 import { diskNumbered, theDisk } from './disk-support.ts';
 
-/** The servers to which an array shows a disk; null = all (T-17). */
+/** `nodes` lists the servers that can see the disk. Null means all servers (T-17). */
 export interface SetLunMask {
   readonly type: 'setLunMask';
   readonly disk: number;
   readonly nodes: string[] | null;
 }
 
-/** The array tells servers apart, which it cannot on a SCSI bus, and is on. */
+/** Checks that the storage array is on and supports LUN masking, which is unavailable on a SCSI bus. */
 function maskingArray(world: World, disk: number): Refusal {
   const array = world.entities.device[theDisk(world, disk).array];
   const tellsApart =
@@ -28,7 +28,7 @@ function maskingArray(world: World, disk: number): Refusal {
   );
 }
 
-/** Says to which servers an array shows a disk; it shows it to everybody until then (T-17, L-55). */
+/** Sets the servers to which a storage array presents a disk. The default is all servers (T-17, L-55). */
 export const setLunMask: CommandSpec<SetLunMask> = {
   type: 'setLunMask',
   schema: () =>

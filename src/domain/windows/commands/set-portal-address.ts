@@ -8,7 +8,7 @@ import { isDeviceOn } from '../../hardware/devices.ts';
 import { addressHolder } from '../address-conflicts.ts';
 import { portalsOf } from '../iscsi.ts';
 
-/** Address and mask of an iSCSI port of an array (T-18). */
+/** The IP address and subnet mask for a storage array's iSCSI port (T-18). */
 export interface SetPortalAddress {
   readonly type: 'setPortalAddress';
   readonly port: PortId;
@@ -16,7 +16,7 @@ export interface SetPortalAddress {
   readonly mask: string;
 }
 
-/** An iSCSI port of an array that is on: its address is set at the array itself. */
+/** Checks that this is an iSCSI port and that its storage array is on, so that it can be configured. */
 function portOfRunningArray(world: World, port: SetPortalAddress['port']): Refusal {
   const row = world.entities.port[port];
   const device = row === undefined ? undefined : world.entities.device[row.device];
@@ -28,7 +28,7 @@ function portOfRunningArray(world: World, port: SetPortalAddress['port']): Refus
   );
 }
 
-/** Gives an iSCSI port of an array its address: that of the target portal at which initiators ask (T-18). */
+/** Sets the IP address of a storage array's iSCSI port, which initiators use as a target portal (T-18). */
 export const setPortalAddress: CommandSpec<SetPortalAddress> = {
   type: 'setPortalAddress',
   schema: () =>

@@ -6,7 +6,7 @@ import { registryKeySpelled } from '../registry.ts';
 import type { RegistryValueType } from '../registry-values.ts';
 import { goodRegistryKey, runningNode, theNode } from './computer-checks.ts';
 
-/** `name` empty = the key's default value. */
+/** An empty `name` selects the key's default value. */
 export interface SetRegistryValue {
   readonly type: 'setRegistryValue';
   readonly node: string;
@@ -16,17 +16,16 @@ export interface SetRegistryValue {
   readonly data: string;
 }
 
-/** Longest name of a key or value. */
+/** The maximum length of a key name or value name. */
 const longestName = 255;
 
-/** Largest number that a REG_DWORD holds. */
 const largestDword = 4_294_967_295;
 
 function isDword(data: string): boolean {
   return /^(\d{1,10}|0x[\da-f]{1,8})$/i.test(data) && Number(data) <= largestDword;
 }
 
-/** Editing the registry of a computer that runs. What the cluster has checkpointed follows (R-59). */
+/** Sets a registry value on a running computer and updates any cluster checkpoint that covers it (R-59). */
 export const setRegistryValue: CommandSpec<SetRegistryValue> = {
   type: 'setRegistryValue',
   schema: () =>

@@ -18,7 +18,7 @@ export interface SetUserProperties extends AtDesk {
   readonly mustChangePassword?: boolean;
 }
 
-/** The Account page of a user's property sheet: what is left out stays as it is (L-47). */
+/** Updates a user's account properties. Omitted fields are unchanged (L-47). */
 export const setUserProperties: CommandSpec<SetUserProperties> = {
   type: 'setUserProperties',
   schema: () =>

@@ -9,7 +9,7 @@ import { holdersOfRight, isPrincipal, principalName } from '../security.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 import { mustAdministerNode } from './logon-support.ts';
 
-/** Local Security Policy ▸ User Rights Assignment. `account` may be a group. */
+/** `account` can name a user or a group. */
 export interface SetUserRight {
   readonly type: 'setUserRight';
   readonly node: string;
@@ -18,7 +18,7 @@ export interface SetUserRight {
   readonly granted: boolean;
 }
 
-/** The account or group as it stands on the list; the computer's own group besides those of the domain. */
+/** Returns the canonical name of a domain account, a domain group or the local Administrators group. */
 function holderName(world: World, typed: string): string {
   return sameName(typed.trim(), localAdministratorsGroup)
     ? localAdministratorsGroup
@@ -29,7 +29,10 @@ function holds(world: World, { node, right }: SetUserRight, holder: string): boo
   return holdersOfRight(world, theNode(world, node), right).some((entry) => sameName(entry, holder));
 }
 
-/** Gives a right to an account on one computer, or takes it away (L-48). What runs keeps what it had when it started (F-26). */
+/**
+ * Grants or revokes a user right on one computer (L-48). Running processes keep the rights that they started
+ * with (F-26).
+ */
 export const setUserRight: CommandSpec<SetUserRight> = {
   type: 'setUserRight',
   schema: () =>

@@ -11,7 +11,7 @@ export interface ShutDownComputer {
   readonly node: string;
 }
 
-/** Whether Windows can be asked to end now; work under way is a warning, since it will be lost. */
+/** Checks that Windows can be shut down, and warns if that would abort a running job. */
 export function canEndWindows(world: World, name: string, takesMs: number): Verdict {
   const verdict = judge([() => runningNode(world, name)]);
   const node = nodeNamed(world, name);
@@ -21,7 +21,7 @@ export function canEndWindows(world: World, name: string, takesMs: number): Verd
   return { ok: true, warnings, simSeconds: takesMs / 1000 };
 }
 
-/** Shuts Windows down in order and switches the server off. */
+/** Shuts down Windows cleanly and powers off the server. */
 export const shutDownComputer: CommandSpec<ShutDownComputer> = {
   type: 'shutDownComputer',
   schema: () => nameOnly('node'),

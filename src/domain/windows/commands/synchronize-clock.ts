@@ -12,8 +12,9 @@ export interface SynchronizeClock {
 }
 
 /**
- * Takes the time from the domain controller, which is the PDC emulator (F-31). `domain`: by the Windows Time service, which asks
- * the domain that the computer is a member of; `controller`: from that computer by name, also from outside of the domain.
+ * Synchronizes the clock with the domain controller, which is the PDC emulator (F-31). The `domain` source
+ * uses the Windows Time service and requires domain membership. The `controller` source contacts the server
+ * by name and also works in a workgroup.
  */
 export const synchronizeClock: CommandSpec<SynchronizeClock> = {
   type: 'synchronizeClock',

@@ -11,7 +11,7 @@ import type { Nic } from '../world.ts';
 import { runningNode, theNode } from './computer-checks.ts';
 import { goodConnectionName } from './connection-names.ts';
 
-/** One connection of several adapters, by their own names: it keeps what is set on the first (W-36). */
+/** `adapters` lists LAN port names. The team inherits the first adapter's settings (W-36). */
 export interface TeamAdapters {
   readonly type: 'teamAdapters';
   readonly node: string;
@@ -19,7 +19,7 @@ export interface TeamAdapters {
   readonly name: string;
 }
 
-/** The connections that are meant; undefined for an adapter that has none of its own. */
+/** Maps each adapter name to its connection, or to undefined if it has no separate connection. */
 function meant(world: World, { node, adapters }: TeamAdapters): readonly (Nic | undefined)[] {
   const computer = nodeNamed(world, node);
   const device = computer === undefined ? undefined : world.entities.device[computer.device];
@@ -28,7 +28,7 @@ function meant(world: World, { node, adapters }: TeamAdapters): readonly (Nic | 
   return adapters.map((adapter) => own.find(({ id }) => id === nicId(portId(device.name, adapter))));
 }
 
-/** Every adapter is there, alone, and not one whose connection NLB filters. */
+/** Checks that each adapter exists, is not already in a team and is not bound to NLB. */
 function freeAdapters(world: World, command: TeamAdapters): Refusal {
   const { node, adapters } = command;
   const device = world.entities.device[theNode(world, node).device]?.name ?? '';
@@ -44,7 +44,7 @@ function freeAdapters(world: World, command: TeamAdapters): Refusal {
   );
 }
 
-/** Makes a team of network adapters, as their maker's program does: one connection that lasts as long as one of them has a link (W-36). */
+/** Creates a NIC team: a single connection that stays up while any of its adapters has a link (W-36). */
 export const teamAdapters: CommandSpec<TeamAdapters> = {
   type: 'teamAdapters',
   schema: () =>

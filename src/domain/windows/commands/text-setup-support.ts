@@ -3,7 +3,7 @@ import type { World } from '../../core/world.ts';
 import { computerState } from '../computers.ts';
 import { knownNode, theNode } from './computer-checks.ts';
 
-/** Setup can begin on the computer: it has started from the CD, and there is a disk to write on. */
+/** Checks that text-mode Setup can start: the computer has booted from CD and has a blank system disk. */
 export function atSetup(world: World, name: string): Refusal {
   const unknown = knownNode(world, name);
   if (unknown !== null) return unknown;
