@@ -1,4 +1,4 @@
-// First of all: the order of the layers, and what the screens' own style sheets build on.
+// Import these first: they define the CSS layer order and the base styles for every screen.
 import '#ui/shell.css';
 import './styles/tokens.css';
 import './styles/base.css';
@@ -58,10 +58,10 @@ const EditorScreen = lazyWithTexts(
   'editor',
 );
 
-/** Fetches the room's screen and its texts before the first render. */
+/** Loads the play screen and its translations before the first render. */
 export const preloadPlayScreen = (): Promise<void> => PlayScreen.preload();
 
-/** The whole game: one screen at a time, chosen by the address. */
+/** The root component. Renders the screen that matches the current route. */
 export function App() {
   const route = useKnownRoute();
   const { t } = useTranslation('app');
@@ -69,7 +69,7 @@ export function App() {
   useFocusOnArrival(route);
   return (
     <>
-      {/* biome-ignore lint/a11y/useValidAnchor: a link for those who look for one; the address belongs to the router */}
+      {/* biome-ignore lint/a11y/useValidAnchor: users expect a skip link, but the router owns the fragment */}
       <a className="app-skip" href="#main" onClick={focusMain}>
         {t('shell.skip')}
       </a>
@@ -78,20 +78,20 @@ export function App() {
           <Screen route={route} />
         </Suspense>
       </ErrorBoundary>
-      {/* The room has buttons all along its edges, and a place of its own for notices. */}
+      {/* The play screen has controls along every edge, so it positions this notice itself. */}
       {route.screen !== 'play' && <NewBuildNotice />}
       <Announcer />
     </>
   );
 }
 
-/** The address, where it names no own level that this browser does not have. */
+/** Returns the current route, or the course map if the route refers to an unavailable custom level. */
 function useKnownRoute(): Route {
   const route = useRoute();
   const own = useStore(useServices().ownLevels);
   const isThere = (levelId: string): boolean => {
     const level = own[levelOfWorkshop(levelId)];
-    // What has mistakes can be written, and tried in the rooms of the editor.
+    // A level with errors can still be edited, and played from within the editor.
     return (
       level?.isReady === true ||
       (level !== undefined && (route.screen === 'editor' || workshopOf(levelId) !== null))
@@ -134,7 +134,7 @@ function Screen({ route }: { readonly route: Route }) {
   }
 }
 
-/** A screen of the game proper, fetched together with the texts that only it needs. */
+/** Lazily loads a screen together with its translations. */
 function lazyWithTexts<P extends object>(
   load: () => Promise<(props: P) => ReactNode>,
   more?: 'class' | 'editor' | 'handbook' | 'practice',
@@ -160,7 +160,7 @@ function useDocumentTitle(route: Route): void {
   }, [screen, product]);
 }
 
-/** Moves the focus to the new screen's heading, so that keyboard and screen reader start where the eye does. */
+/** Focuses the new screen's heading after navigation, so keyboard and screen reader users start there. */
 function useFocusOnArrival(route: Route): void {
   const before = useRef<Route | null>(null);
   useEffect(() => {
@@ -175,7 +175,7 @@ function useFocusOnArrival(route: Route): void {
   }, [route]);
 }
 
-/** Runs once an element is there: screens arrive with their code. Returns the way to give up. */
+/** Calls `use` when the element appears in a lazily loaded screen. Returns a cancel function. */
 function whenPresent(selector: string, use: (element: HTMLElement) => void): () => void {
   const found = document.querySelector<HTMLElement>(selector);
   if (found !== null) {
@@ -193,7 +193,7 @@ function whenPresent(selector: string, use: (element: HTMLElement) => void): () 
 }
 
 function focusMain(event: MouseEvent): void {
-  // The address stays as it is: its part after # is the route.
+  // Following the link would change the URL fragment, which holds the route.
   event.preventDefault();
   document.querySelector<HTMLElement>('main')?.focus();
 }

@@ -1,16 +1,16 @@
 import { reloadForWant } from './updates/new-build.ts';
 
-/** Files that are there or on their way, by address; what failed is not in it. */
+/** Pending and completed downloads by URL. Failed downloads are removed. */
 const files = new Map<string, Promise<void>>();
 
 /**
- * Every `import()` of the built game goes through here (`scripts/vite/lazy-imports.ts`). Some browsers keep it for good that a
- * module could not be fetched, and refuse it from then on without a request. So a running game fetches its files, and
- * those that they import, as data, which can be tried again, and asks for the module when all are there. When the server
- * has a new build, whose files have other names, the page is loaded anew.
+ * Wraps every `import()` in the production build (`scripts/vite/lazy-imports.ts`). Some browsers cache a
+ * failed module load and never request the module again. This function therefore downloads the module and its
+ * dependencies with `fetch`, which can be retried, before importing it. If the files are missing because a
+ * new build was deployed, it reloads the page.
  *
- * @param paths relative to `importer`, style sheets among them
- * @throws when a file does not arrive; the next call asks for it anew
+ * @param paths Script and style sheet paths, relative to `importer`.
+ * @throws If a download fails. The next call retries it.
  */
 export async function importFetched<Module>(
   load: () => Promise<Module>,
@@ -22,13 +22,13 @@ export async function importFetched<Module>(
     await Promise.all((paths ?? []).map((path) => fetchOnce(new URL(path, importer).href)));
     return await load();
   } catch (problem) {
-    // Nobody has to see a fault while the page goes.
+    // Never resolve, so that no error appears while the page reloads.
     if (await reloadForWant()) return new Promise(() => {});
     throw problem;
   }
 }
 
-/** What the page itself has asked for. */
+/** Returns the URLs of the modules and style sheets that the document already links to. */
 function filesOfPage(): readonly string[] {
   const links = document.querySelectorAll<HTMLLinkElement>('link[rel=modulepreload], link[rel=stylesheet]');
   return Array.from(links, ({ href }) => href);
@@ -44,11 +44,11 @@ function fetchOnce(href: string): Promise<void> {
 }
 
 async function fetchScript(href: string): Promise<void> {
-  // Before anything is shown there is nobody who could try again, and each way to the server would be waited for.
+  // Skip this during startup: there is no interface to retry from, and it would add a round trip.
   if (document.getElementById('app')?.hasChildNodes() === true) {
     const response = await fetch(href);
     if (!response.ok) throw new Error(`${response.status} ${response.statusText}: ${href}`);
-    // Only what was read to its end is kept by the browser.
+    // The browser caches a response only if its body is read completely.
     await response.arrayBuffer();
   }
   document.head.append(linkTo(href, 'modulepreload'));
@@ -60,7 +60,7 @@ function addStyles(href: string): Promise<void> {
     link.addEventListener('load', () => resolve());
     link.addEventListener('error', () => {
       link.remove();
-      reject(new Error(`No style sheet: ${href}`));
+      reject(new Error(`Could not load style sheet: ${href}`));
     });
     document.head.append(link);
   });

@@ -14,7 +14,7 @@ import './styles/tokens.css';
 import './styles/base.css';
 
 const container = document.getElementById('app');
-if (container === null) throw new Error('The page has no #app');
+if (container === null) throw new Error('The page has no #app element');
 
 leaveKeysToInputMethods();
 const hurried = hurryToRoom();
@@ -26,7 +26,7 @@ followSettings(services.settings);
 watchForNewBuild(services.keeper.isLasting);
 
 const root = createRoot(container);
-// In one go: React would else give the first screen, for which all is there, only a slice of each frame.
+// Render synchronously. Everything is loaded, and time slicing would only delay the first screen.
 flushSync(() =>
   root.render(
     <StrictMode>

@@ -6,10 +6,10 @@ import { builtSetup } from './built-setup.ts';
 import { Topology } from './topology.tsx';
 import './briefing.css';
 
-/** What is asked, and with which names and addresses: the page before the run and the sheet during it show the same. */
+/** The briefing text, address plan and scoring note. Shared by the briefing screen and dialog. */
 export function BriefingStory(props: {
   readonly level: CompiledLevel;
-  /** During the run the names and addresses are what is looked up. */
+  /** Shows the names and addresses first. During a run, they are the usual reason to open the briefing. */
   readonly isPlanFirst?: boolean;
 }) {
   const { level } = props;
@@ -36,7 +36,7 @@ export function BriefingStory(props: {
   );
 }
 
-/** The room as it is meant to be, and what is to be reached. */
+/** The target topology and the list of objectives. */
 export function BriefingPicture({ level }: { readonly level: CompiledLevel }) {
   const { t, i18n } = useTranslation('app');
   const text = levelTextOf(level, i18n.language);
@@ -56,7 +56,6 @@ export function BriefingPicture({ level }: { readonly level: CompiledLevel }) {
   );
 }
 
-/** A card of the page. */
 function Part(props: {
   readonly area: 'picture' | 'plan' | 'objectives' | 'score';
   readonly title: string;
@@ -71,7 +70,7 @@ function Part(props: {
   );
 }
 
-/** The names and addresses of the level, as a table. */
+/** A table of the level's names and addresses. */
 function Plan({ plan }: { readonly plan: readonly { readonly label: string; readonly value: string }[] }) {
   const { t } = useTranslation('app');
   return (

@@ -10,7 +10,7 @@ import { useKeptRuns } from '../shell/use-kept-runs.ts';
 import { usePromise } from '../shell/use-promise.ts';
 import { BriefingPicture, BriefingStory } from './briefing-parts.tsx';
 
-/** What the trainee is to do, with which names and addresses, before the clock starts. */
+/** Shows the level's briefing and the form that starts or resumes a run. */
 export function BriefingScreen({ levelId }: { readonly levelId: string }) {
   const { t, i18n } = useTranslation('app');
   const { keeper } = useServices();

@@ -1,7 +1,7 @@
 import type { Command, DeviceSetup, WorldSetup } from '#domain';
 import type { CompiledLevel } from '#levels';
 
-/** The room as it is when the parts are in it that the reference solution takes from the shelf: what the level wants built. */
+/** Returns the level's setup with all the devices and cards that the reference solution installs. */
 export function builtSetup({ setup, reference }: Pick<CompiledLevel, 'setup' | 'reference'>): WorldSetup {
   return reference.reduce((built, { command }) => withPart(built, command), setup);
 }

@@ -1,6 +1,6 @@
 import type { DeviceSetup, WorldSetup } from '#domain';
 
-/** Measures of the drawing, in its own units: a text of 14 of them is readable on a phone. */
+/** Diagram dimensions in SVG units. Text that is 14 units high is readable on a phone. */
 export const DRAWING = {
   node: { width: 118, height: 66, y: 146 },
   gap: 18,
@@ -13,13 +13,13 @@ const { node: NODE, gap: GAP, array: ARRAY } = DRAWING;
 const MIN_WIDTH = 400;
 const MARGIN = 10;
 
-/** Where everything stands in the drawing of what a level wants built. Who reaches whom; not which cable goes where. */
+/** Lays out the topology diagram, which shows logical connections rather than individual cables. */
 export function topologyPlan(setup: WorldSetup) {
   const ofKind = (...kinds: readonly DeviceSetup['deviceKind'][]) =>
     setup.devices.filter((device) => kinds.includes(device.deviceKind));
-  // An array on the LAN is reached by servers without a controller of their own (T-18).
+  // Servers need no storage adapter to reach an array on the LAN (T-18).
   const isOnLan = ofKind('storageArray').some(({ ports }) => ports.some((port) => port.portKind === 'rj45'));
-  // Front-end servers stand before the cluster, whatever sockets they have (B-29).
+  // Front-end servers are never cluster nodes, even if they have storage ports (B-29).
   const isNode = (device: DeviceSetup) =>
     device.deviceKind === 'server' &&
     (hasStoragePort(device) || isOnLan) &&
@@ -37,7 +37,7 @@ export function topologyPlan(setup: WorldSetup) {
   const members = computers.filter((computer) => computer.isNode);
   const frame = frameAround(members);
   const middle = frame === null ? width / 2 : frame.x + frame.width / 2;
-  // Below the nodes, as far as the drawing goes.
+  // Center the arrays below the nodes, within the diagram's margins.
   const left = Math.max(MARGIN, Math.min(middle - shelvesWidth / 2, width - MARGIN - shelvesWidth));
   const arrays = shelves.map(({ name }, index) => ({
     name,
@@ -55,7 +55,7 @@ export function topologyPlan(setup: WorldSetup) {
       switches: ofKind('lanSwitch', 'hub').map(({ name }) => name),
       arrays: arrays.map(({ name }) => name),
     },
-    /** Where the private network leaves a node for the next one. */
+    /** The x coordinate at which each private network link between adjacent nodes starts. */
     heartbeats: members.slice(0, -1).map(({ x }) => x + NODE.width),
     paths: members.flatMap((member, index) =>
       arrays.map((array) => ({

@@ -8,7 +8,7 @@ const { node: NODE, gap: GAP, switch: SWITCH, array: ARRAY } = DRAWING;
 const NODE_BOTTOM = NODE.y + NODE.height;
 const MB_PER_GB = 1024;
 
-/** What the trainee is to build, drawn from the level's own data. */
+/** A diagram of the topology that the trainee must build, generated from the level's setup. */
 export function Topology({ setup }: { readonly setup: WorldSetup }) {
   const { t } = useTranslation(['app', 'common']);
   const plan = topologyPlan(setup);

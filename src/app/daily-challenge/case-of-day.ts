@@ -1,16 +1,16 @@
 import { draw } from '#kernel';
 import type { ChapterId } from '#levels';
 
-/** A level with the seed that makes it a case. */
+/** The level and seed for one day's challenge. */
 export interface DayCase {
   readonly levelId: string;
   readonly seed: number;
 }
 
-/** The day that is the same all over the world, `2026-12-23`. */
+/** Returns the UTC date, such as `2026-12-23`. */
 export const dayOf = (now: Date): string => now.toISOString().slice(0, 10);
 
-/** The case that everybody has on a day: a level of the chapter of cases, and the date as its seed. */
+/** Picks a level from the `cases` chapter, using the date as the seed. Returns null if there is none. */
 export function caseOfDay(
   day: string,
   levels: readonly { readonly id: string; readonly chapter: ChapterId }[],

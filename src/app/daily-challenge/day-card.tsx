@@ -6,7 +6,7 @@ import { CourseFactsLine } from '../shell/course-facts-line.tsx';
 import { useLevelTexts } from '../shell/level-title.ts';
 import { caseOfDay, dayOf } from './case-of-day.ts';
 
-/** Leads to the case that everybody has today. */
+/** A card that links to today's challenge. */
 export function DayCard() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTexts();

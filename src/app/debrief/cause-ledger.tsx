@@ -9,7 +9,7 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 
 const USER_MS_PER_SECOND = 1000;
 
-/** Puts each lost user-minute down to something. The seconds are exact: they add up to the sum, to the millisecond. */
+/** Breaks down the downtime by cause. The user-seconds column is unrounded, so it adds up exactly. */
 export function CauseLedger(props: {
   readonly session: Session;
   readonly world: World;
@@ -20,7 +20,7 @@ export function CauseLedger(props: {
   if (report.causes.length === 0) return <p>{t('ledger.none')}</p>;
   const sum = report.causes.reduce((total, line) => total + line.userMs, 0);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reached by key
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
     <section className="ledger-scroll" tabIndex={0} aria-label={t('ledger.title')}>
       <table className="ledger">
         <thead>
@@ -68,7 +68,7 @@ export function CauseLedger(props: {
   );
 }
 
-/** What stands behind a loss, in words: the fault, or the trainee's own command. */
+/** Describes the fault or trainee command that caused an outage. */
 function causeText(cause: Cause, session: Session, world: World): string {
   if (cause.kind === 'start') return translate('debrief:ledger.fromStart', {});
   if (cause.kind === 'fault') {

@@ -9,7 +9,7 @@ import { NoticePage } from '../shell/notice-page.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { DebriefView } from './debrief-view.tsx';
 
-/** Looks back at the level's newest run: what was meant, what happened, and why. */
+/** Loads the level's latest run and shows its debrief. */
 export function DebriefScreen({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('debrief');
   const services = useServices();

@@ -32,12 +32,12 @@ import { useReplays } from './use-replays.ts';
 import './debrief.css';
 
 /**
- * The result of a run, its timeline, the room and the cluster at any instant, and the account of causes. `back` leads to
- * where it was opened, when the run is somebody else's.
+ * Shows a run's result, timeline, state at the selected time, and downtime causes. When showing another
+ * person's run, pass a link to the previous page as `back`.
  */
 export function DebriefView({ session, back }: { readonly session: Session; readonly back?: ReactNode }) {
   const { t, i18n } = useTranslation('debrief');
-  // A running game goes on elsewhere: the debrief shows it as it stood when it was opened.
+  // The run may still be in progress, so take a snapshot when the debrief opens.
   const [{ report, world }] = useState(() => ({ report: session.report(), world: session.frame().world }));
   const [at, setAt] = useState(() => firstFaultAt(world));
   const timeline = useRef<HTMLElement>(null);
@@ -105,18 +105,18 @@ export function DebriefView({ session, back }: { readonly session: Session; read
   );
 }
 
-/** The instant that is shown first: that of the run's first fault, else its end. */
+/** Returns the time of the first fault, or the end of the run if there was none. */
 const firstFaultAt = ({ events, now }: World): number =>
   runEvents(events).find(({ type }) => type === 'fault.struck')?.at ?? now;
 
-/** Says from when on the room can be looked at, of a run that went over to newer rules. */
+/** For a run that was migrated to newer rules, shows the earliest time that can be inspected. */
 function EarlierRules({ session: { base } }: { readonly session: Session }) {
   const { t } = useTranslation('debrief');
   if (base === null) return null;
   return <p className="app-notice">{t('earlier.body', { time: clockText(base.world, base.world.now) })}</p>;
 }
 
-/** What the level wants to have taught, in the words of this run. */
+/** Lists the level's key lessons. */
 function Lessons({ lines }: { readonly lines: readonly string[] }) {
   const { t } = useTranslation('debrief');
   if (lines.length === 0) return null;
@@ -132,7 +132,7 @@ function Lessons({ lines }: { readonly lines: readonly string[] }) {
   );
 }
 
-/** What the users can do without and nobody has repaired. */
+/** Lists the faults that were still active when the run ended. */
 function StillBroken({ world, words }: { readonly world: World; readonly words: EventWords }) {
   const { t } = useTranslation('debrief');
   const left = stillBroken(world);
@@ -150,7 +150,7 @@ function StillBroken({ world, words }: { readonly world: World; readonly words: 
   );
 }
 
-/** Every objective with the time at which it was met. */
+/** Lists the objectives with their completion times. */
 function ObjectivesDone(props: {
   readonly report: ScoreReport;
   readonly titleOf: (objective: string) => string;

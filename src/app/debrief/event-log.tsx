@@ -5,7 +5,7 @@ import { clockText } from '../play/clock-text.ts';
 import type { EventWords } from './event-words.ts';
 import { timelineMarks } from './timeline-model.ts';
 
-/** Everything that the timeline marks, in words; a line takes the slider to its instant. */
+/** Lists the timeline's events as text. Clicking an event moves the slider to it. */
 export function EventLog(props: {
   readonly world: World;
   readonly at: number;
@@ -20,7 +20,7 @@ export function EventLog(props: {
   useEffect(() => {
     const box = list.current;
     const line = box?.querySelector<HTMLElement>(`[data-event="${current}"]`);
-    // Only the list itself scrolls, never the page; the lines are placed within it.
+    // Scroll only the list, not the page. `offsetTop` is relative to the list.
     if (box !== null && line != null) box.scrollTop = line.offsetTop - box.clientHeight / 2;
   }, [current]);
   return (

@@ -3,10 +3,10 @@ import type { Command, DomainEvent } from '#domain';
 import { translate } from '#i18n';
 import type { Envelope } from '#kernel';
 
-/** The words for an event of a run. */
+/** Returns a localized description of an event. */
 export type EventWords = (event: DomainEvent) => string;
 
-/** How the debrief of a run tells its events: deeds with what they were about, objectives by their titles. */
+/** Creates a formatter that includes command targets and objective titles in event descriptions. */
 export function eventWords(
   log: readonly Envelope<Command>[],
   objectiveTitle: (id: string) => string,

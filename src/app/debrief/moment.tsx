@@ -12,7 +12,7 @@ import { stillSession } from './still-session.ts';
 
 const ClusterStateView = lazyView(async () => (await loadConsoles()).ClusterStateView);
 
-/** The room and the cluster as they were at an instant. The world is simulated again from the nearest checkpoint. */
+/** Shows the rack room and the cluster at time `at` by replaying from the nearest checkpoint. */
 export function Moment({ session, at }: { readonly session: Session; readonly at: number }) {
   const { t } = useTranslation('debrief');
   const instant = useDeferredValue(at);
@@ -39,7 +39,7 @@ export function Moment({ session, at }: { readonly session: Session; readonly at
   );
 }
 
-/** The cluster of a world, as Cluster Administrator shows it. */
+/** Shows a world's cluster state as it appears in Cluster Administrator. */
 export function ClusterThen({ world, title }: { readonly world: World; readonly title: string }) {
   return (
     <section className="app-card moment-cluster" aria-label={title}>

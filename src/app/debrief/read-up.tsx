@@ -9,7 +9,7 @@ const ReadingList = lazyView(async () => {
   return code.ReadingList;
 });
 
-/** Links into the handbook. The result does not wait for its texts. */
+/** Loads the reading list separately so that the handbook text does not delay the debrief. */
 export function ReadUp(props: ComponentProps<typeof ReadingList>) {
   const { t } = useTranslation('app');
   return (

@@ -8,7 +8,7 @@ import { pagesOfRun } from '../handbook/pages-of-run.ts';
 import type { SparedSearch } from './use-replays.ts';
 import '../handbook/handbook.css';
 
-/** The card of a debrief that leads to the pages about this run. */
+/** A debrief card with links to the handbook pages that are relevant to the run. */
 export function ReadingList({ world, search }: { readonly world: World; readonly search: SparedSearch }) {
   const { t } = useTranslation('handbook');
   const [page, setPage] = useState<PageId | null>(null);

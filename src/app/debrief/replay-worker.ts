@@ -13,26 +13,26 @@ import {
 } from '#session';
 import { type Outage, outagesOf } from './timeline-model.ts';
 
-/** How the level's own solution went on the same seed, as far as a timeline tells it. */
+/** Timeline data from playing the reference solution with the same seed. */
 export interface ReferenceRun {
   readonly events: readonly DomainEvent[];
   readonly log: readonly Envelope<Command>[];
   readonly outages: readonly Outage[];
-  /** What it costs beside the tempting answers; null where the case has none. */
+  /** The downtime of the reference solution and of plausible wrong approaches, or null if there are none. */
   readonly answers: Answers | null;
 }
 
-/** What the worker tells: the reference run, how far the search is, then its answer. */
+/** A message from the worker: first the reference run, then search progress, then the search result. */
 export type ReplayMessage =
   | { readonly kind: 'reference'; readonly run: ReferenceRun }
   | { readonly kind: 'progress'; readonly progress: SparedProgress }
   | { readonly kind: 'found'; readonly list: SparedList }
-  /** The run cannot be lived through again here. */
+  /** The save could not be replayed. */
   | { readonly kind: 'failed' };
 
 const tell = (message: ReplayMessage): void => self.postMessage(message);
 
-/** What of the reference run stands beside one's own. */
+/** The reference run's event types that appear on the timeline. */
 const told: readonly DomainEventType[] = ['command.accepted', 'objective.met'];
 
 function referenceOf({ level, seed }: Session): ReferenceRun {
@@ -47,14 +47,14 @@ function referenceOf({ level, seed }: Session): ReferenceRun {
   };
 }
 
-/** Gets a save and plays it again as often as it takes, beside the page, which stays free for its reader. */
+/** Replays a save off the main thread so that the page stays responsive. */
 self.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
   const opened = openSave(data, () => null);
   if (!opened.ok) {
     tell({ kind: 'failed' });
     return;
   }
-  // While a run goes on, its solution is nobody's business.
+  // Do not reveal the solution while the run is in progress.
   const isOver = opened.value.frame().world.goal.outcome !== 'running';
   if (isOver) tell({ kind: 'reference', run: referenceOf(opened.value) });
   const search = findSpared(opened.value);

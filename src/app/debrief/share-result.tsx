@@ -7,14 +7,14 @@ import { hrefOf } from '../routes/route.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 
-/** The result as text, with a link to the same case. */
+/** Shows the result as copyable text, with a link to the same level and seed. */
 export function ShareResult({ session }: { readonly session: Session }) {
   const { t } = useTranslation(['debrief', 'app']);
   const title = useLevelTitle(session.level.id);
   const field = useRef<HTMLTextAreaElement>(null);
   const [isCopied, setCopied] = useState(false);
   const report = session.report();
-  // Nobody else has an own level.
+  // A link to a custom level would not work in another browser.
   if (!levelIndex.some(({ id }) => id === session.level.id)) return null;
   const link = new URL(
     hrefOf({ screen: 'play', levelId: session.level.id, seed: session.seed }),
@@ -31,7 +31,7 @@ export function ShareResult({ session }: { readonly session: Session }) {
   ].join('\n');
   const copy = () => {
     field.current?.select();
-    // Pages over plain http have no other way to the clipboard.
+    // The Clipboard API is unavailable over plain HTTP.
     setCopied(document.execCommand('copy'));
   };
   return (

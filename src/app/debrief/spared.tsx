@@ -9,7 +9,7 @@ import { useServices } from '../services/services.ts';
 import type { SparedSearch } from './use-replays.ts';
 import './spared.css';
 
-/** Where one could have seen it. */
+/** The view in which the trainee could have noticed each weakness. */
 const places: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'services'>> = {
   nodePaused: 'cluster',
   nodeOff: 'room',
@@ -30,11 +30,11 @@ interface Props {
   readonly search: SparedSearch;
   readonly session: Session;
   readonly world: World;
-  /** Shows the room and the cluster as they were then. */
+  /** Moves the debrief's timeline to the given time. */
   readonly onAt: (at: number) => void;
 }
 
-/** The first thing that a debrief tells: which weakness cost the minutes, and what the same failure would have cost without it. */
+/** Shows which weaknesses added downtime, and how much downtime there would have been without them. */
 export function SparedMinutes(props: Props) {
   const { t } = useTranslation('debrief');
   return (

@@ -1,6 +1,9 @@
 import { type DomainEvent, unhealedFaults, type World } from '#domain';
 
-/** The faults that had struck and were still there when a run ended: a level can be won by living with them. */
+/**
+ * Returns the injection events of faults that were still active when the run ended. A level can be completed
+ * without repairing them.
+ */
 export function stillBroken(world: World): readonly DomainEvent[] {
   if (world.goal.outcome === 'running') return [];
   const left = new Set<string>(unhealedFaults(world).map(({ id }) => id));

@@ -1,14 +1,14 @@
 import { refused, type World } from '#domain';
 import type { Frame, Session } from '#session';
 
-/** A session that stands still at an instant: what views show while the slider looks back. */
+/** A read-only session that is frozen at one point in a run. */
 export interface StillSession {
   readonly session: Session;
-  /** Shows another world. */
+  /** Replaces the displayed world and notifies subscribers. */
   show(world: World): void;
 }
 
-/** Wraps a run so that views can show any instant of it. Commands are refused: the past is not changed. */
+/** Wraps a run so that views can display any of its past states. All commands are rejected. */
 export function stillSession(run: Session, world: World): StillSession {
   let frame: Frame = { world, events: [], jump: true };
   const listeners = new Set<(frame: Frame) => void>();

@@ -7,14 +7,14 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import './this-case.css';
 
 interface Props {
-  /** Ids of the twists that have come about. */
+  /** The IDs of the variants that occurred in this run. */
   readonly twists: readonly string[];
   readonly text: LevelText | null | undefined;
   readonly report: ScoreReport;
   readonly answers: Answers | null;
 }
 
-/** What was wrong in this case, and what the answers to it cost. While a run goes on, nobody gives it away. */
+/** Explains the run's variants and compares possible approaches. Hidden until the run ends. */
 export function ThisCase({ twists, text, report, answers }: Props) {
   const { t } = useTranslation('debrief');
   const told = twists.filter((id) => text?.twists?.[id] !== undefined);
@@ -34,7 +34,7 @@ export function ThisCase({ twists, text, report, answers }: Props) {
   );
 }
 
-/** The trainee's answer, the right one and the tempting ones, on one scale. */
+/** A bar chart of downtime for the trainee's run, the reference solution and plausible wrong approaches. */
 function Costs({ text, report, answers }: Pick<Props, 'text' | 'report'> & { readonly answers: Answers }) {
   const { t } = useTranslation('debrief');
   const { right, tempting } = answers;

@@ -1,12 +1,11 @@
 import type { DomainEvent, DomainEventType, World } from '#domain';
 import { runEvents } from '#domain/selectors';
 
-/** The rows of the timeline; the last is how the level's own solution went. */
+/** The timeline's rows, from top to bottom. The last row shows the reference solution. */
 export const lanes = ['fault', 'cluster', 'action', 'users', 'reference'] as const;
-/** One row of the timeline. */
 export type Lane = (typeof lanes)[number];
 
-/** The shape that stands for each row besides its colour. */
+/** A symbol for each lane, so that lanes are not distinguished by color alone. */
 export const signs: Readonly<Record<Lane, string>> = {
   fault: '▲',
   cluster: '■',
@@ -22,17 +21,17 @@ export interface TimelineMark {
   readonly tone: MarkTone;
 }
 
-/** What a mark means for the users, told by its colour: harm, a risk, good news, a deed of one's own, or the cluster at work. */
+/** A mark's color category. `own` is a trainee action, and `work` is routine cluster activity. */
 export type MarkTone = 'harm' | 'risk' | 'good' | 'own' | 'work';
 
-/** A stretch in which users had no mail. */
+/** A period in which users could not access their mailboxes. */
 export interface Outage {
   readonly fromMs: number;
   readonly toMs: number;
   readonly users: number;
 }
 
-/** Events of the timeline by what their type begins with. What is not here is machine detail. */
+/** Maps event type prefixes to lanes. Other events are omitted from the timeline. */
 const laneOf: Readonly<Record<string, Lane>> = {
   fault: 'fault',
   colleague: 'fault',
@@ -56,7 +55,7 @@ const laneOf: Readonly<Record<string, Lane>> = {
   level: 'users',
 };
 
-/** Computers that start and shut down as they should are no fault, though their deaths are. */
+/** Normal startups and shutdowns do not belong in the fault lane with the other `computer` events. */
 const laneOfType: Partial<Record<DomainEventType, Lane>> = {
   'computer.started': 'cluster',
   'computer.shutDown': 'cluster',
@@ -78,7 +77,7 @@ function toneOf(event: DomainEvent, lane: Lane): MarkTone {
   return toneOfLane[lane];
 }
 
-/** The events worth a mark, in order. Links that come up while cables are plugged in are no news. */
+/** Returns the timeline marks in chronological order, omitting duplicates and routine `link.up` events. */
 export function timelineMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
   const seen = new Set<string>();
   return runEvents(events).flatMap((event) => {
@@ -91,7 +90,7 @@ export function timelineMarks(events: readonly DomainEvent[]): readonly Timeline
   });
 }
 
-/** What the level's own solution did and reached, all in its row. */
+/** Converts the reference run's events to marks in the reference lane. */
 export function referenceMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
   return events.map((event) => ({
     event,
@@ -100,7 +99,7 @@ export function referenceMarks(events: readonly DomainEvent[]): readonly Timelin
   }));
 }
 
-/** Every member notes what befalls a network, in its own log; the timeline tells it once. */
+/** Returns a deduplication key for a network event, which every node logs, or null for other events. */
 function copyKey(event: DomainEvent): string | null {
   if (!('on' in event.data) || !('network' in event.data) || event.type.includes('communication'))
     return null;
@@ -108,7 +107,7 @@ function copyKey(event: DomainEvent): string | null {
   return [event.type, event.at, node, event.data.network].join();
 }
 
-/** What an instant is about: of the events that came together last, a fault before users, those before deeds and the cluster. */
+/** Returns the latest mark at or before `at`. Ties are broken by lane: fault, users, action, cluster. */
 export function newsAt(marks: readonly TimelineMark[], at: number): TimelineMark | undefined {
   const last = marks.findLast((mark) => mark.event.at <= at);
   const together = marks.filter((mark) => mark.event.at === last?.event.at);
@@ -119,7 +118,7 @@ export function newsAt(marks: readonly TimelineMark[], at: number): TimelineMark
     : together.findLast((mark) => mark.lane === lane);
 }
 
-/** Stretches without mail, in order of time, from the account of losses. */
+/** Returns the ledger's outages, including ongoing ones, sorted by start time. */
 export function outagesOf(world: World): readonly Outage[] {
   const closed = world.ledger.entries.map(({ from, to, users }) => ({ fromMs: from, toMs: to, users }));
   const open = Object.values(world.ledger.open).map(({ from, users }) => ({
@@ -132,26 +131,28 @@ export function outagesOf(world: World): readonly Outage[] {
     .toSorted((a, b) => a.fromMs - b.fromMs);
 }
 
-/** How many users had no mail at an instant. */
+/** Returns the number of users without mailbox access at time `at`. */
 export function usersAt(outages: readonly Outage[], at: number): number {
   return outages
     .filter((outage) => outage.fromMs <= at && at < outage.toMs)
     .reduce((sum, outage) => sum + outage.users, 0);
 }
 
-/** The instants at which the slider stops, in order, each once; begin and end included. */
+/** Returns the sorted, unique times at which the slider stops, including the start and end of the run. */
 export function stopsOf(marks: readonly TimelineMark[], endMs: number): readonly number[] {
   return [...new Set([0, ...marks.map((mark) => mark.event.at as number), endMs])].toSorted((a, b) => a - b);
 }
 
-/** The stop some steps away from an instant. */
+/** Returns the slider stop that is `steps` stops from `at`. Negative values move backward. */
 export function stepFrom(stops: readonly number[], at: number, steps: number): number {
   const here = steps > 0 ? stops.findLastIndex((stop) => stop <= at) : stops.findIndex((stop) => stop >= at);
   const index = Math.max(0, Math.min(stops.length - 1, here + steps));
   return stops[index] ?? at;
 }
 
-/** The part of the run in which the users suffered, with some time around it; the whole run when they never did. */
+/**
+ * Returns a padded time range around the first fault and all outages, or the whole run if there were none.
+ */
 export function dramaOf(
   outages: readonly Outage[],
   marks: readonly TimelineMark[],

@@ -8,13 +8,13 @@ import { axisTicks, laneY, placeLabels, SIZE, TRACK_HEIGHT } from './timeline-sc
 const TICK_GAP_PX = 110;
 const MINUTE_MS = 60_000;
 
-/** What the slider of the timeline slides over. Pure picture: the slider says the same in words. */
+/** The chart behind the timeline slider. Hidden from screen readers, which read the slider's text instead. */
 export function TimelinePicture(props: {
   readonly world: World;
   readonly at: number;
   readonly marks: readonly TimelineMark[];
   readonly outages: readonly Outage[];
-  /** Those of the level's own solution, drawn as outlines. */
+  /** The reference solution's outages, drawn as outlines. */
   readonly reference: readonly Outage[];
   readonly range: readonly [number, number];
   readonly width: number;
@@ -77,7 +77,7 @@ export function TimelinePicture(props: {
   );
 }
 
-/** How many users had no mail, as heights over time. */
+/** Plots the number of affected users over time. */
 function Band(props: {
   readonly outages: readonly Outage[];
   readonly reference: readonly Outage[];
@@ -113,7 +113,7 @@ function Band(props: {
   );
 }
 
-/** Outages that follow each other with as many users are drawn as one: the account parts them by cause. */
+/** Merges consecutive outages with the same user count. The ledger splits them by cause. */
 function joined(outages: readonly Outage[]): readonly Outage[] {
   const found: Outage[] = [];
   for (const outage of outages) {
@@ -127,14 +127,14 @@ function joined(outages: readonly Outage[]): readonly Outage[] {
   return found;
 }
 
-/** How wide a label will be: measured, since what does not fit is not drawn. */
+/** Returns a function that measures a label's width in pixels, so labels that do not fit can be omitted. */
 function useTextWidth(): (text: string) => number {
   return useMemo(() => {
     const context = document.createElement('canvas').getContext('2d');
     const root = getComputedStyle(document.documentElement);
     const size = Number.parseFloat(root.fontSize) * LABEL_REM;
     if (context !== null) context.font = `${size}px ${root.getPropertyValue('--s-font')}`;
-    // Some room for a font that is still on its way.
+    // Add a margin in case the font has not loaded yet.
     return (text) =>
       (context === null ? text.length * size * 0.6 : context.measureText(text).width * 1.04) + 10;
   }, []);

@@ -4,10 +4,10 @@ import { type Lane, lanes, type TimelineMark } from './timeline-model.ts';
 /** Heights of the timeline's parts in CSS pixels. */
 export const SIZE = { flag: 30, lane: 62, band: 96, axis: 26, mark: 22 } as const;
 
-/** Height of everything but the axis. */
+/** The timeline's height, excluding the time axis. */
 export const TRACK_HEIGHT = SIZE.flag + lanes.length * SIZE.lane + SIZE.band;
 
-/** Where a lane's line runs, from the top. Its labels stand above it. */
+/** Returns the y coordinate of a lane's line. Labels are placed above the line. */
 export function laneY(lane: Lane): number {
   return SIZE.flag + lanes.indexOf(lane) * SIZE.lane + SIZE.lane - SIZE.mark / 2 - 6;
 }
@@ -16,7 +16,7 @@ const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400].map((s) => s * SECOND);
 
-/** Round instants for the axis, so that they stand at least `gapPx` apart. `originMs` is the time of day at instant 0. */
+/** Returns round tick times that are at least `gapPx` apart. `originMs` is the time of day at time 0. */
 export function axisTicks(
   [fromMs, toMs]: readonly [number, number],
   widthPx: number,
@@ -31,7 +31,7 @@ export function axisTicks(
   return ticks;
 }
 
-/** What is worth words on the timeline, the most telling first. Everything else is a mark alone. */
+/** The event types that get a label, in descending priority. Other events get only a mark. */
 const telling: readonly (readonly DomainEventType[])[] = [
   ['fault.struck', 'colleague.acted', 'users.lost', 'users.restored', 'level.ended', 'fault.healed'],
   [
@@ -47,20 +47,20 @@ const telling: readonly (readonly DomainEventType[])[] = [
   ['network.down', 'computer.started', 'node.stateChanged', 'group.bringingOnline'],
 ];
 
-/** A text beside marks of one lane. */
+/** A positioned label for a timeline mark. */
 export interface TimelineLabel {
   readonly key: string;
   readonly lane: Lane;
   readonly xPx: number;
   readonly widthPx: number;
-  /** Which end of the text stands at the mark. */
+  /** Whether the label extends to the right (`after`) or left (`before`) of its mark. */
   readonly side: 'after' | 'before';
-  /** 0 stands right above the marks, 1 above that. */
+  /** Row 0 is directly above the marks, and row 1 is above row 0. */
   readonly row: 0 | 1;
   readonly text: string;
 }
 
-/** Puts words beside as many marks as there is room for; several of one kind at one instant become one with a number. */
+/** Labels as many marks as fit. Identical, simultaneous marks share one label with a count. */
 export function placeLabels(
   marks: readonly TimelineMark[],
   xOf: (at: number) => number,
@@ -77,7 +77,7 @@ export function placeLabels(
       const text = count === 1 ? textOf(mark) : `${textOf(mark)} ×${count}`;
       const label = besideMark(mark, text, xOf(mark.event.at), textWidth(text), widthPx);
       if (label === null) continue;
-      // What tells most is not left out because it has a neighbour: it stands above it.
+      // Top-priority labels move to the upper row if they would overlap a neighbor.
       const rows = rank === 0 ? ([0, 1] as const) : ([0] as const);
       const row = rows.find((one) => placed.every((other) => areApart(other, { ...label, row: one })));
       if (row !== undefined) placed.push({ ...label, row });

@@ -31,13 +31,13 @@ import { TimelinePicture } from './timeline-picture.tsx';
 import { useWidth } from './use-width.ts';
 import './timeline.css';
 
-/** The run as one large timeline with a slider that steps from event to event. */
+/** The run's timeline, with a slider that steps from event to event. */
 export function Timeline(props: {
   readonly world: World;
   readonly at: number;
   readonly onAt: (at: number) => void;
   readonly words: EventWords;
-  /** How the level's own solution went; null until that is known, and while the run goes on. */
+  /** The reference run. Null until it has been computed, and while the trainee's run is in progress. */
   readonly reference: ReferenceRun | null;
   readonly referenceWords: EventWords;
 }) {
@@ -123,7 +123,7 @@ function Zoom(props: { readonly isClose: boolean; readonly onClose: (isClose: bo
   );
 }
 
-/** What the rows mean: beside the track, or over it where there is no room beside. */
+/** The lane legend. It appears beside the track, or above it on narrow screens. */
 function Lanes() {
   const { t } = useTranslation('debrief');
   return (

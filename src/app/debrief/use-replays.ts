@@ -2,19 +2,19 @@ import { useEffect, useState } from 'react';
 import type { Session, SparedList } from '#session';
 import type { ReferenceRun, ReplayMessage } from './replay-worker.ts';
 
-/** How the search for what would have spared the minutes stands. `share`: of its way, 0 to 1. */
+/** The state of the search for avoidable downtime. `share` is its progress, from 0 to 1. */
 export type SparedSearch =
   | { readonly kind: 'searching'; readonly share: number }
   | { readonly kind: 'found'; readonly list: SparedList }
   | { readonly kind: 'failed' };
 
-/** What playing a run again in the background has brought so far. */
+/** The results received from the replay worker so far. */
 export interface Replays {
   readonly search: SparedSearch;
   readonly reference: ReferenceRun | null;
 }
 
-/** Plays a run again in the background: as its solution does it, and with what stood weak mended. */
+/** Starts a worker that plays the reference solution and replays the run with its weaknesses fixed. */
 export function useReplays(session: Session): Replays {
   const [search, setSearch] = useState<SparedSearch>({ kind: 'searching', share: 0 });
   const [reference, setReference] = useState<ReferenceRun | null>(null);

@@ -2,18 +2,21 @@ import type { Command } from '#domain';
 import type { Envelope } from '#kernel';
 import type { Session } from '#session';
 
-/** What the trainee did last and may take back. One press of a button can give several commands: they go together. */
+/** The trainee's undoable actions. Commands that come from one button press count as one action. */
 export interface Deeds {
-  /** The newest deed, by its first command; null when there is none, or when the level is a test. */
+  /**
+   * Returns the first command of the latest action. Returns null if there is none, the level is a test, or
+   * the run has ended.
+   */
   newest(): Envelope<Command> | null;
-  /** Goes back to the moment before the newest deed. */
+  /** Rewinds the run to just before the latest action. */
   takeBack(): void;
-  /** Numbers of the commands that belong to the one before them: kept with the run. */
+  /** Returns the sequence numbers of commands that are grouped with their predecessor. Saved with the run. */
   joined(): readonly number[];
   stop(): void;
 }
 
-/** Watches a session for deeds; `joined` are those of an earlier sitting. */
+/** Tracks a session's undoable actions. `joined` restores the command grouping of a saved run. */
 export function watchDeeds(session: Session, joined: readonly number[]): Deeds {
   const followers = new Set(joined);
   let last = session.deeds().at(-1)?.seq ?? 0;

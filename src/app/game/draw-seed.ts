@@ -1,4 +1,4 @@
-/** A new seed: short enough to be read out in a classroom. */
+/** Returns a random seed that is short enough to read aloud in a classroom. */
 export function drawSeed(): number {
   const drawn = new Uint32Array(1);
   crypto.getRandomValues(drawn);

@@ -10,18 +10,18 @@ import { drawSeed } from './draw-seed.ts';
 import { type Game, type RunPlace, startGame } from './game.ts';
 import { hasRun, holdRun, letGoOfRun, onRunWanted, takeRun } from './hold-run.ts';
 
-/** What entering a level can lead to. */
+/** The outcome of trying to open a level. */
 export type Entry =
   | { readonly kind: 'game'; readonly game: Game }
-  /** The link asks for another seed than the running game has. */
+  /** The requested seed differs from the seed of the run in progress. */
   | { readonly kind: 'conflict'; readonly running: number; readonly wanted: number }
-  /** Another tab plays this level's run. */
+  /** The level's run is open in another tab. */
   | { readonly kind: 'otherTab' }
   | { readonly kind: 'saveProblem'; readonly error: SaveError; readonly save: unknown };
 
 let current: Game | null = null;
 
-/** How often a run was handed over to another tab. */
+/** The number of times this tab has handed a run over to another tab. */
 export const handedOver = createStore(0);
 
 onRunWanted(({ levelId, isUrgent }) => {
@@ -37,21 +37,21 @@ onRunWanted(({ levelId, isUrgent }) => {
   });
 });
 
-/** The game in memory when it is the player's own of this level, and not that of a class. */
+/** Returns the active game if it is a solo run of this level, or null. A null `seed` matches any seed. */
 export function gameOfLevel(levelId: string, seed: number | null): Game | null {
   if (current === null || current.home !== null || current.session.level.id !== levelId) return null;
   return seed === null || current.session.seed === seed ? current : null;
 }
 
-/** The page on which a run goes on. */
+/** Returns the route at which the session can be resumed. */
 export function homeOf(session: Session): Route {
   const home = current?.session === session ? current.home : null;
   return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed };
 }
 
-/** Opens the level's running game, or a new one. Nothing kept is overwritten without having been asked for. */
+/** Resumes the level's run or starts a new one. Never overwrites a run in progress. */
 export function enterGame(services: Services, levelId: string, seed: number | null): Promise<Entry> {
-  // One after the other: two views that ask at the same time must come to the same game.
+  // Serialize calls so that concurrent callers receive the same game.
   const entry = entering.then(() => enter(services, levelId, seed));
   entering = entry.then(
     () => {},
@@ -67,7 +67,7 @@ async function enter(services: Services, levelId: string, seed: number | null): 
   const known = gameOfLevel(levelId, seed);
   if (known !== null) return { kind: 'game', game: known };
   await leaveGame();
-  // Read only when no other tab writes any more.
+  // Acquire the lock before reading, so that no other tab is still writing the save.
   if (!(await holdRun(levelId))) return { kind: 'otherTab' };
   const run = await readRun(services.keeper, levelId);
   if (run !== null && run.outcome === 'running') {
@@ -78,11 +78,11 @@ async function enter(services: Services, levelId: string, seed: number | null): 
     if (!restored.ok) return { kind: 'saveProblem', error: restored.error, save: run.save };
     return { kind: 'game', game: adopt(services, restored.value, run) };
   }
-  // The clock stands until the trainee sets it going: looking around costs nothing.
+  // A new game starts paused, so the trainee can look around without accruing downtime.
   return { kind: 'game', game: adopt(services, createSession({ level, seed: seed ?? drawSeed() })) };
 }
 
-/** Takes over a session made elsewhere (a fork, an import) as the game of its level. */
+/** Makes an existing session, such as a fork, the active game. Archives the level's previous run. */
 export async function enterSession(services: Services, session: Session): Promise<Game> {
   await leaveGame();
   await takeRun(session.level.id);
@@ -92,7 +92,7 @@ export async function enterSession(services: Services, session: Session): Promis
   return game;
 }
 
-/** Takes over a session that belongs to a class or an exam as well. */
+/** Makes a class or exam session the active game. */
 export async function enterClassSession(
   services: Services,
   session: Session,
@@ -104,14 +104,14 @@ export async function enterClassSession(
   return current;
 }
 
-/** Puts the level's kept run aside, so that the next entry starts anew. */
+/** Archives the level's saved run, so that the level starts from the beginning next time. */
 export async function putAside(services: Services, levelId: string): Promise<void> {
   await leaveGame();
   await takeRun(levelId);
   await setAsideRun(services.keeper, levelId);
 }
 
-/** A finished or running session of the level to look back at; null when there is none. */
+/** Loads the level's latest run, finished or not, for the debrief. */
 export async function openRecord(
   services: Services,
   levelId: string,
@@ -131,7 +131,7 @@ export async function openRecord(
     : { kind: 'saveProblem', error: restored.error, save: run.save };
 }
 
-/** Stops the game that is in memory. */
+/** Saves and closes the active game, if any. */
 export async function leaveGame(): Promise<void> {
   const left = current;
   current = null;

@@ -8,39 +8,39 @@ import { type RunRecord, writeRun } from '../store/runs.ts';
 import { type Deeds, watchDeeds } from './deeds.ts';
 import { keepRun, type RunKeeper } from './keep-run.ts';
 
-/** A running game with everything around it. Lives outside React: no crash of a view can touch it. */
+/** A session with its pacer, hints and undo history. It lives outside React, so it survives a view crash. */
 export interface Game {
   readonly session: Session;
   readonly pacer: Pacer;
-  /** Whether somebody else decides how time passes. */
+  /** Whether the instructor controls the speed. */
   readonly isLed: Followed<boolean>;
-  /** Whether who sits here plays it; else he looks on. */
+  /** Whether the local user is playing rather than watching. */
   readonly isOwn: boolean;
-  /** The page on which it is played; null: the page of its level. */
+  /** The route at which the game is played, or null for the level's regular play screen. */
   readonly home: Route | null;
-  /** Whether it is a task of an exam: nothing is told of it before the end. */
+  /** Whether this is an exam lab, whose results are withheld until the exam ends. */
   readonly isExam: boolean;
-  /** Whether something is only tried in it: nothing is asked for, and nothing counts. */
+  /** Whether this is a sandbox with no objectives and no effect on progress. */
   readonly isTrial: boolean;
-  /** The page with the other tasks of that exam. */
+  /** The route to the exam's task list, or null outside an exam. */
   readonly tasks: Route | null;
   readonly director: ReturnType<typeof createDirector>;
   readonly deeds: Deeds;
-  /** Writes what is not yet written; resolves when it is. */
+  /** Saves pending changes and resolves when they are stored. */
   flush(): Promise<void>;
-  /** Stops time and keeping. The session itself stays readable. */
+  /** Stops the clock and autosaving. The session remains readable. */
   close(): Promise<void>;
 }
 
-/** What a run belongs to: the player alone, or a class or an exam besides. */
+/** Defines how a run is stored and paced in solo play, a class or an exam. */
 export interface RunPlace {
   keep(run: RunRecord): Promise<void>;
-  /** Whose pacer says that it is led decides nothing himself. */
+  /** Creates the pacer. While its `isLed` store is true, the trainee cannot change the speed. */
   makePacer(session: Session, host: PacerHost): Pacer & { readonly isLed?: Followed<boolean> };
-  /** Whether its end counts for the progress of who sits here. */
+  /** Whether the result counts toward the local user's progress. */
   readonly isOwn: boolean;
   readonly home: Route | null;
-  /** Of an exam, the page with its tasks. */
+  /** The route to the task list. Set only for exams. */
   readonly tasks?: Route;
 }
 
@@ -53,7 +53,7 @@ const ownPlace = ({ keeper }: Services): RunPlace => ({
   home: null,
 });
 
-/** Puts a session into motion: time passes, every command is kept, the end is entered into the progress. */
+/** Creates a game that paces the session, autosaves it, and records the result in the user's progress. */
 export function startGame(
   services: Services,
   session: Session,
@@ -107,23 +107,23 @@ export function startGame(
   };
 }
 
-/** Enters the result into the progress, once, when the run ends while it is being played. */
+/** Records the result once, when the run ends. Ignores runs that have already ended. */
 function countWhenEnded(services: Services, session: Session, keeper: RunKeeper): () => void {
   const isRunning = () => session.frame().world.goal.outcome === 'running';
-  // Whoever prepares a level wins no medal with it.
+  // Runs started from the level editor do not earn medals.
   if (!isRunning() || workshopOf(session.level.id) !== null) return () => {};
   const stop = session.subscribe(() => {
     if (isRunning()) return;
     stop();
-    // The report runs the reference solution for the floor: not inside the frame that ended the game.
+    // The report plays the reference solution to compute par, so defer it until after this frame.
     setTimeout(async () => {
       const report = session.report();
-      // The end first: a run that is kept without it would end, and count, once more.
+      // Save the finished run first. Otherwise a reload could finish it again and count it twice.
       await keeper.flush();
       void services.progress.change((now) => withRun(now, session.level.id, report));
       import('../progress/remember-run.ts').then(
         ({ rememberRun }) => rememberRun(services, session.level.id, report),
-        // Without a network the level is due when it is played next.
+        // The import can fail offline. The review is then scheduled the next time the level is played.
         () => {},
       );
     }, 0);

@@ -1,23 +1,23 @@
 import { deleteDB, openDB } from 'idb';
 import { openChannel } from '../store/shared.ts';
 
-/** A wish for a level's run, which only one tab has at a time. It stays until the tab wishes for another one. */
+/** A pending or granted exclusive lock on a level's run. Requesting a different level releases it. */
 interface Hold {
   readonly levelId: string;
-  /** Resolves when this tab has the run. */
+  /** Resolves when this tab has acquired the lock. */
   readonly granted: Promise<void>;
   isMine: boolean;
   letGo(): void;
 }
 
-/** What a tab that waits tells the others, again and again. */
+/** The message that a waiting tab periodically broadcasts to the other tabs. */
 interface Wish {
   readonly levelId: string;
-  /** Whether the player wants to play here, whatever another tab shows. */
+  /** Whether the other tab must release the lock even if it is displaying the run. */
   readonly isUrgent: boolean;
 }
 
-/** How long a run that nobody holds may take to be ours; after that somebody has it. */
+/** If the lock is not granted within this time, another tab is assumed to hold it. */
 const PATIENCE_MS = 500;
 const ASK_EVERY_MS = 1000;
 
@@ -25,19 +25,19 @@ const tabs = openChannel('cluster-room:wanted');
 let hold: Hold | null = null;
 let isUrgent = false;
 
-/** Asks for the run of a level. False while another tab has it; `runIsOurs` tells when that has ended. */
+/** Requests the lock. Resolves to false if another tab holds it; `waitForRunLock` continues the wait. */
 export async function holdRun(levelId: string): Promise<boolean> {
   const wish = wishFor(levelId);
   await Promise.race([wish.granted, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))]);
   return wish.isMine;
 }
 
-/** Resolves when this tab has the run of the level, because the other one was closed or has let go. */
+/** Resolves when this tab acquires the lock, after any other holder closes or releases it. */
 export function runIsOurs(levelId: string): Promise<void> {
   return wishFor(levelId).granted;
 }
 
-/** Has another tab let go of the run, and resolves when it is ours. */
+/** Forces the tab that holds the lock to release it, and resolves when this tab has acquired it. */
 export async function takeRun(levelId: string): Promise<void> {
   const wish = wishFor(levelId);
   if (wish.isMine) return;
@@ -46,18 +46,18 @@ export async function takeRun(levelId: string): Promise<void> {
   await wish.granted;
 }
 
-/** Whether this tab has the run of the level. */
+/** Whether this tab holds the lock on the level's run. */
 export function hasRun(levelId: string): boolean {
   return hold?.isMine === true && hold.levelId === levelId;
 }
 
-/** Lets other tabs have the run. */
+/** Releases this tab's lock, or cancels its pending request. */
 export function letGoOfRun(): void {
   hold?.letGo();
   hold = null;
 }
 
-/** Calls when another tab wants the run that this one has. */
+/** Calls `listener` when another tab requests the lock that this tab holds. */
 export function onRunWanted(listener: (wish: Wish) => void): void {
   tabs?.addEventListener('message', ({ data }: MessageEvent<Wish>) => {
     if (hasRun(data.levelId)) listener(data);
@@ -85,7 +85,7 @@ function begin(levelId: string): Hold {
   const wish: Hold = {
     levelId,
     isMine: false,
-    // A browser that refuses the lock refuses the store as well: no two tabs have anything in common there.
+    // A browser that denies locks also denies storage, so its tabs share no data and need no lock.
     granted: lockForPlayer(`cluster-room:${levelId}`).then(
       (release) => settle(release),
       () => settle(() => {}),
@@ -105,7 +105,10 @@ function begin(levelId: string): Hold {
   return wish;
 }
 
-/** A tab in the background that has waited leaves the run to the one that was only loaded anew, until it is looked at. */
+/**
+ * Acquires a lock. A hidden tab that had to wait releases it and retries when it becomes visible, so that it
+ * does not take the run from a tab that is only reloading.
+ */
 async function lockForPlayer(name: string): Promise<() => void> {
   const lock = 'locks' in navigator ? webLock : databaseLock;
   for (;;) {
@@ -117,7 +120,7 @@ async function lockForPlayer(name: string): Promise<() => void> {
   }
 }
 
-/** Waits for a lock of the browser, which ends with the tab at the latest. Resolves with the way to let go. */
+/** Acquires a Web Lock and resolves to its release function. Closing the tab also releases it. */
 function webLock(name: string): Promise<() => void> {
   return new Promise((resolve, reject) => {
     const held = () => new Promise<void>((release) => resolve(release));
@@ -126,8 +129,8 @@ function webLock(name: string): Promise<() => void> {
 }
 
 /**
- * The same over plain `http:`, where browsers have no locks: a database is not raised to a higher version before every
- * other connection to it has ended, that of a crashed tab included.
+ * Emulates a lock over plain HTTP, where Web Locks are unavailable. An IndexedDB version upgrade blocks until
+ * all other connections close, which also happens when a tab crashes.
  */
 async function databaseLock(name: string): Promise<() => void> {
   for (;;) {
@@ -139,11 +142,11 @@ async function databaseLock(name: string): Promise<() => void> {
         },
       });
       if (isRaised) return () => database.close();
-      // Another tab has asked in the same millisecond, and was first.
+      // Another tab requested the same version in the same millisecond and won.
       database.close();
     } catch (problem) {
       if (!(problem instanceof DOMException) || problem.name !== 'VersionError') throw problem;
-      // The clock was set back since the last time. This waits for the others as well.
+      // The system clock was set back. Deleting the database also waits for other connections to close.
       await deleteDB(name);
     }
   }

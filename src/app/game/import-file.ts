@@ -12,16 +12,16 @@ import { isRecord } from '../store/parse.ts';
 import { keepAside, type RunRecord, readRun, writeRun } from '../store/runs.ts';
 import { putAside } from './enter-game.ts';
 
-/** What became of a file. */
+/** The outcome of importing a save or a progress file. */
 export type ImportResult =
-  /** A running run is played on, an ended one is looked back at. */
+  /** A save was imported. The caller resumes it, or opens its debrief if the run has ended. */
   | { readonly kind: 'run'; readonly levelId: string; readonly hasEnded: boolean }
   | { readonly kind: 'progress'; readonly text: string }
   | { readonly kind: 'refused'; readonly text: string };
 
-/** Takes a file of progress or a saved run. Everything is checked first; a bad file changes nothing. */
+/** Imports a progress file or a save. The file is validated first, so an invalid file changes nothing. */
 export async function importFile(text: string, services: Services): Promise<ImportResult> {
-  // The reasons of a refusal are among the texts of the game, which the title screen does not load.
+  // The error messages are in the game translations, which the title screen does not load.
   await loadTexts('game');
   const value = parseJson(text);
   if (isProgressFile(value)) return importProgress(value, services);
@@ -44,10 +44,11 @@ async function importRun(value: unknown, services: Services): Promise<ImportResu
   }
   const kept = await readRun(services.keeper, levelId);
   if (kept?.outcome === 'running') {
-    return { kind: 'refused', text: t('app:import.runExists', { level: levelId }) };
+    const { title } = levelTexts(levelId, i18n.language, services.ownLevels.get());
+    return { kind: 'refused', text: t('app:import.runExists', { level: title }) };
   }
   const { outcome } = session.frame().world.goal;
-  // A game that is in memory would be shown instead of the imported one.
+  // Close the active game, which would otherwise be shown instead of the imported one.
   await putAside(services, levelId);
   await writeRun(services.keeper, {
     version: 1,
@@ -61,7 +62,7 @@ async function importRun(value: unknown, services: Services): Promise<ImportResu
   return { kind: 'run', levelId, hasEnded: outcome !== 'running' };
 }
 
-/** Medals and settings always come in; each run is taken or refused by itself. */
+/** Always imports medals and settings. Each run is accepted or rejected individually. */
 async function importProgress(value: unknown, services: Services): Promise<ImportResult> {
   const file = parseProgressFile(value);
   if (file === null) return { kind: 'refused', text: t('app:import.progressVersion') };
@@ -92,14 +93,14 @@ async function importProgress(value: unknown, services: Services): Promise<Impor
   return { kind: 'progress', text: [t('app:import.progressDone', { count }), ...answers].join(' ') };
 }
 
-/** A running game in this browser is never replaced: the run comes to those that were put aside. */
+/** Stores an imported run. If the level has a run in progress, the imported run goes to the archive. */
 async function takeRun({ keeper }: Services, run: RunRecord): Promise<void> {
   const kept = await readRun(keeper, run.levelId);
   if (kept?.outcome === 'running') await keepAside(keeper, run);
   else await writeRun(keeper, run);
 }
 
-/** Whether a run is one of an own level that this browser does not have. */
+/** Whether the ID refers to a custom level that is not stored in this browser. */
 const lacksLevel = ({ ownLevels }: Services, levelId: string): boolean =>
   isOwnId(levelId) && ownLevels.get()[levelId] === undefined;
 
@@ -112,7 +113,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** All levels that can be played: which one a save needs is not known beforehand. */
+/** Loads every built-in level, because a save's level is unknown until the save is opened. */
 async function allLevels(): Promise<ReadonlyMap<string, CompiledLevel>> {
   const levels = await Promise.all(levelIndex.map(({ id }) => loadLevel(id)));
   return new Map(levels.map((level) => [level.id, level]));

@@ -4,16 +4,16 @@ import type { RunRecord } from '../store/runs.ts';
 import { beforeReload } from '../updates/new-build.ts';
 import type { Deeds } from './deeds.ts';
 
-/** Longest time that a kept run lags behind the real one. */
+/** The maximum time by which the save lags behind the run. */
 const KEEP_EVERY_MS = 1000;
 
-/** Keeps a run as it is played. */
+/** Saves a run automatically while it is played. */
 export interface RunKeeper {
   flush(): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Writes the run after each command at once, and once a second while time passes. Writes never overtake each other. */
+/** Saves after every command, and once per second while the clock runs. Writes are serialized. */
 export function keepRun(
   keep: (run: RunRecord) => Promise<void>,
   session: Session,
@@ -28,7 +28,7 @@ export function keepRun(
     clearTimeout(timer);
     timer = undefined;
     const { world } = session.frame();
-    // To have looked into a room is no run yet, and takes no other one's place.
+    // Do not save an untouched run, because it would overwrite the previous one.
     const isUntouched = world.now === 0 && session.log().length === 0 && session.takenBack() === 0;
     if (written === world || isUntouched) return;
     written = world;
@@ -51,7 +51,7 @@ export function keepRun(
   const unsubscribe = session.subscribe((frame) => {
     const hasEnded = frame.world.goal.outcome !== 'running';
     if (session.log().length !== keptLog) void flush();
-    // The save of an ended run holds its report, which takes a while: not inside the frame that ended the game.
+    // A finished run's save includes its report, which is slow to compute, so defer it past this frame.
     else timer ??= setTimeout(() => void flush(), hasEnded ? 0 : KEEP_EVERY_MS);
   });
   const unsubscribeHints = director.subscribe(() => {

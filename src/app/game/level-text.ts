@@ -5,21 +5,21 @@ import type { CompiledLevel, LevelText } from '#levels';
 import { inThisRun } from './run-words.ts';
 
 interface Written {
-  /** The texts as they stand in the level. */
+  /** The level text as JSON, with its placeholders unresolved. */
   readonly open: string;
-  /** The same with the names of a run, by their words: views ask with each frame, and few of these differ. */
+  /** Parsed text, keyed by resolved JSON. Views request it on every frame, but it rarely changes. */
   readonly filled: Map<string, LevelText>;
 }
 
 const written = new WeakMap<LevelText, Written>();
 
-/** What a level calls itself, in the language in use: one of a class is on no course map. */
+/** Returns the localized title from the level itself, because a class's level may not be in the index. */
 export function useTitleOf({ id, texts }: CompiledLevel): string {
   const { i18n } = useTranslation('app');
   return textsFor(texts, i18n.language)?.title ?? id;
 }
 
-/** The level's texts in the language in use, or in English; with a world they name what happened in it. */
+/** Returns the level's text in `language`, falling back to English. `world` supplies placeholder values. */
 export function levelTextOf(
   level: CompiledLevel,
   language: string,

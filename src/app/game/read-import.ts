@@ -3,7 +3,7 @@ import { decodeText, jsonLimits, nestingFault, sizeFault, type TextFault } from 
 import { loadTexts, translate } from '#i18n';
 import { err, type Result } from '#kernel';
 
-/** The text of a chosen file in whatever encoding it was saved, or in words why it cannot be read. */
+/** Decodes a file and checks its size and nesting depth. Returns the text or a localized error message. */
 export async function readImport(file: Blob): Promise<Result<string, string>> {
   const { progress } = jsonLimits;
   const tooLarge = sizeFault(file.size, progress);

@@ -6,7 +6,7 @@ import { type PageId, pages } from './pages.ts';
 import { search } from './search.ts';
 import './handbook.css';
 
-/** The search, the page that is open, and the list of all pages. */
+/** The handbook's search box, current page and table of contents. */
 export function Book({ page }: { readonly page: string | null }) {
   const { t } = useTranslation('handbook');
   const [wanted, setWanted] = useState('');
@@ -16,7 +16,7 @@ export function Book({ page }: { readonly page: string | null }) {
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (shown === undefined) return;
-    // A frame later: a dialog has to be open before anything in it takes the focus.
+    // Wait one frame, because a dialog must be open before its content can receive focus.
     const frame = requestAnimationFrame(() =>
       root.current?.querySelector<HTMLElement>('article h2')?.focus(),
     );

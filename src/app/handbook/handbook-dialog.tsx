@@ -11,7 +11,7 @@ const HandbookSheet = lazyView(async () => {
   return code.HandbookSheet;
 });
 
-/** The handbook over a room or a debrief, which stay as they are. Its pages are fetched when it is first opened. */
+/** Shows the handbook in a dialog over the play screen or debrief. Its pages load on first use. */
 export function HandbookDialog({ at, onClose }: { readonly at: Opening; readonly onClose: () => void }) {
   const { t } = useTranslation('app');
   return (

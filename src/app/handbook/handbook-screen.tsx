@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { Book } from './book.tsx';
 
-/** The handbook at an address of its own. */
+/** The handbook as a standalone screen with its own route. */
 export function HandbookScreen({ page }: { readonly page: string | null }) {
   const { t } = useTranslation(['handbook', 'app']);
   return (

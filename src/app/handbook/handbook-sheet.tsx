@@ -5,10 +5,10 @@ import { pageOfTopic } from './links.ts';
 import { TurnContext } from './page-link.tsx';
 import type { PageId } from './pages.ts';
 
-/** Where the handbook is opened: at a page, at what a console asks about, or (null) at its contents. */
+/** The page or console help topic to open, or null for the table of contents. */
 export type Opening = PageId | HelpTopic | null;
 
-/** The handbook with pages that turn in place: the address stays that of the run. */
+/** A handbook that navigates between pages without changing the URL. */
 export function HandbookSheet({ at }: { readonly at: Opening }) {
   const [page, setPage] = useState(at === null || typeof at === 'string' ? at : pageOfTopic(at));
   return (

@@ -119,10 +119,10 @@ const events: { readonly [Page in PageId]?: readonly WindowsEventKey[] } = {
   'before-exchange': ['Exchange Server Setup 1000'],
 };
 
-/** The events of Event Viewer that lead to a page, each as source and number. */
+/** Returns the Windows events that link to a page, each as its source and event ID. */
 export const eventsOf = (page: PageId): readonly string[] => events[page] ?? [];
 
-/** The page that a console's help opens. A routine event leads to how logs are read. */
+/** Returns the page for a console help topic. Unlisted events link to the general page on event logs. */
 export function pageOfTopic(topic: HelpTopic): PageId {
   if (topic.kind === 'console') return ofConsole[topic.id];
   if (topic.kind === 'clusterObject') return ofObject[topic.id];

@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import type { PageId } from './pages.ts';
 
-/** How a page is opened where the address has to stay, as over a run; null where links are simply followed. */
+/** Provides a callback that opens a page without changing the URL. If null, links navigate normally. */
 export const TurnContext = createContext<((page: PageId) => void) | null>(null);
 
-/** A link to a page, by its title. */
+/** A link to a handbook page, labeled with the page title. */
 export function PageLink({ id, isCurrent = false }: { readonly id: PageId; readonly isCurrent?: boolean }) {
   const { t } = useTranslation('handbook');
   const turn = use(TurnContext);
@@ -26,7 +26,7 @@ export function PageLink({ id, isCurrent = false }: { readonly id: PageId; reado
   );
 }
 
-/** Links side by side. */
+/** A horizontal list of handbook links. */
 export function PageLinks({ ids }: { readonly ids: readonly PageId[] }) {
   return (
     <ul className="handbook-links">

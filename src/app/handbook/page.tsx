@@ -7,11 +7,11 @@ import { PageLinks, TurnContext } from './page-link.tsx';
 import { type HandbookPage, trialNameOf } from './pages.ts';
 import { RichText } from './rich-text.tsx';
 
-/** One page: text, drawings, what has become of it, and its room. */
+/** Renders a page's text, diagrams, demo link, and comparison with current products. */
 export function Page({ page }: { readonly page: HandbookPage }) {
   const { t } = useTranslation('handbook');
   const { id, see, room, drawn } = page;
-  // A tab has one room at a time, and that of the run stays.
+  // A tab runs one simulation at a time, so the embedded handbook opens demos in a new tab.
   const isOverRun = use(TurnContext) !== null;
   const events = eventsOf(id);
   return (

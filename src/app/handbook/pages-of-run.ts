@@ -65,7 +65,7 @@ const ofEvent: { readonly [Type in DomainEvent['type']]?: PageId } = {
   'nlb.converging': 'convergence',
 };
 
-/** The pages that explain a run: first what cost minutes, then what struck, then what else happened. */
+/** Returns the pages relevant to a run: first for its weaknesses, then its faults, then other events. */
 export function pagesOfRun(world: World, weaknesses: readonly WeaknessId[]): readonly PageId[] {
   const events = runEvents(world.events);
   return [

@@ -2,19 +2,18 @@ import type { Resources } from '#i18n';
 
 type Texts = Resources['handbook'];
 
-/** A page of the handbook; its texts have the same name. */
+/** A handbook page's ID, which is also its translation key. */
 export type PageId = keyof Texts['page'];
 
-/** What a group of pages is about. */
+/** The ID of a section in the table of contents. */
 export type SectionId = keyof Texts['section'];
 
-/** A room in which a page can be tried. */
+/** The ID of an interactive demo that accompanies a page. */
 export type RoomId = keyof Texts['room'];
 
-/** A picture on a page. */
 export type DrawingId = keyof Texts['drawing'];
 
-/** A page besides its texts. */
+/** A page's metadata: `see` lists related pages, `room` is its demo, and `drawn` lists its diagrams. */
 export interface HandbookPage {
   readonly id: PageId;
   readonly section: SectionId;
@@ -23,13 +22,16 @@ export interface HandbookPage {
   readonly drawn?: readonly DrawingId[];
 }
 
-/** The name of a page's room in an address, where it stands among those of questions. */
+/** Returns the URL name of a page's demo. The prefix distinguishes it from an exam question's simulation. */
 export const trialNameOf = (page: PageId): string => `handbook-${page}`;
 
 const inSection = (section: SectionId, list: readonly Omit<HandbookPage, 'section'>[]) =>
   list.map((page) => ({ ...page, section }));
 
-/** The pages in the order in which one would read them, each with the facts that it tells. What they say of today is [GK]. */
+/**
+ * All pages in reading order, each with the facts that it covers. Statements about current products are
+ * general knowledge [GK].
+ */
 export const pages: readonly HandbookPage[] = [
   ...inSection('terms', [
     // A-55, L-60 to L-65

@@ -1,6 +1,9 @@
 import { Fragment, type ReactNode } from 'react';
 
-/** Text with paragraphs, lists (`- `), tables (`| `, the first line is the head), *names*, **terms** and `commands`. */
+/**
+ * Renders a Markdown subset: paragraphs, lists (`- `), tables (`| `, header row first), *names*, **terms**
+ * and `commands`.
+ */
 export function RichText({ text }: { readonly text: string }) {
   return text.split('\n\n').map((block) => <Block key={block} lines={block.split('\n')} />);
 }
@@ -34,7 +37,7 @@ function Table({ rows }: { readonly rows: readonly string[] }) {
       .map((cell) => cell.replace(/^\|/, '').trim()),
   );
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be in reach of the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
     <div className="handbook-table" tabIndex={0} role="group" data-wide={head.length > 2}>
       <table>
         <thead>

@@ -1,16 +1,16 @@
 import { eventsOf } from './links.ts';
 import { type PageId, pages } from './pages.ts';
 
-/** The texts of a page in the reader's language. */
+/** Returns one part of a page in the reader's language. */
 export type PageText = (page: PageId, part: 'title' | 'body' | 'today') => string;
 
-/** A page that has what was asked for, and the sentence that has most of it. */
+/** A matching page and the sentence that contains the most search terms. */
 export interface Hit {
   readonly id: PageId;
   readonly sentence: string;
 }
 
-/** Without case, accents, soft hyphens and punctuation. */
+/** Lowercases text and removes accents, soft hyphens and punctuation. */
 const plain = (text: string): string =>
   text
     .toLowerCase()
@@ -19,9 +19,12 @@ const plain = (text: string): string =>
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .trim();
 
-/** The pages that have all the words: first those that are called so, then those that explain the term, which they set in bold. */
+/**
+ * Returns the pages that contain every search term. Title matches rank first, followed by pages that define
+ * the term in bold.
+ */
 export function search(wanted: string, textOf: PageText): readonly Hit[] {
-  // A plural finds its singular.
+  // Strip a trailing "s" so that a plural matches its singular.
   const phrase = plain(wanted).replace(/(?<=\p{L}{2}[^s ])s$/u, '');
   const words = phrase.split(' ');
   const countIn = (text: string) => words.filter((word) => text.includes(word)).length;
@@ -30,7 +33,7 @@ export function search(wanted: string, textOf: PageText): readonly Hit[] {
     const title = plain(textOf(id, 'title'));
     const text = `${textOf(id, 'body')}\n${textOf(id, 'today')}`;
     const terms = [...(text.match(/\*\*[^*]+\*\*/g) ?? []), ...eventsOf(id)].map(plain);
-    // "Standalone" finds "stand-alone".
+    // Also search without hyphens so that "standalone" matches "stand-alone".
     const all = [title, plain(text), plain(text.replaceAll('-', '')), ...terms].join(' ');
     if (countIn(all) < words.length) return [];
     const ranks = [

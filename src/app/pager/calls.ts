@@ -2,7 +2,7 @@ import type { DomainEvent } from '#domain';
 import { minutes, ms, type SimTime, seconds } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
-/** Who rings about an outage, by the text `room:pager.call.<name>`, and how long after its beginning. */
+/** Each call's delay from the start of the outage, and its text key under `room:pager.call`. */
 const users = [
   [minutes(2), 'waiting2'],
   [minutes(10), 'waiting10'],
@@ -12,11 +12,11 @@ const manager = [
   [minutes(3), 'howLong'],
   [minutes(6), 'restartAll'],
 ] as const;
-/** What the manager asks when the mail is back: after the first outage, the second, the third. Then she has enough. */
+/** The manager's follow-up calls after the first, second and third outages. Later outages get none. */
 const afterwards = ['whatWasThat', 'twice', 'report'] as const;
 const ASKS_AFTER = seconds(45);
 
-/** A call about an outage. */
+/** The text key of a phone call about an outage. */
 export type CallName = (typeof users | typeof manager)[number][1] | (typeof afterwards)[number];
 
 interface Call {
@@ -26,7 +26,7 @@ interface Call {
   readonly params: { readonly users: number };
 }
 
-/** People's calls while they have no mail, and with `hasManager` the questions of whoever answers for it. */
+/** Returns the outage calls received by `now`. Includes the manager's calls if `hasManager` is set. */
 export function calling(events: readonly DomainEvent[], now: SimTime, hasManager: boolean): readonly Call[] {
   const found: Call[] = [];
   const outages = new Map<string, DomainEvent & { readonly type: 'users.lost' }>();
@@ -39,7 +39,7 @@ export function calling(events: readonly DomainEvent[], now: SimTime, hasManager
       if (at <= until) found.push({ event, at, turn, params: event.data });
     }
   };
-  // People have been told of a maintenance run, and do not ring about it (GX-24).
+  // Planned maintenance is announced, so users do not call about it (GX-24).
   const maintained = new Set<string>();
   for (const event of events) {
     if (event.type === 'users.restored') ring(event.data.evs, event.at);
@@ -62,6 +62,6 @@ function askedAfterwards(events: readonly DomainEvent[], now: SimTime): readonly
   });
 }
 
-/** Only on call is there a manager who asks. */
+/** Whether the level is an on-call shift, the only kind of level in which a manager calls. */
 export const isShift = ({ setup }: CompiledLevel): boolean =>
   setup.objectives.some(({ predicate }) => predicate.kind === 'shiftOver');

@@ -1,6 +1,6 @@
 import type { DomainEvent } from '#domain';
 
-/** A turn in the life of a cluster network: nobody hears anybody on it, or they hear each other again. */
+/** A cluster network going down (`silent`) or recovering (`heard`). */
 export interface NetworkNews {
   readonly event: DomainEvent;
   readonly network: string;
@@ -8,8 +8,9 @@ export interface NetworkNews {
 }
 
 /**
- * Each silence of a network once, however many members log it and however often, and its end: a member hears another
- * again, or the interfaces of two nodes have come up since (a node that was away comes back by joining).
+ * Returns one entry per network failure and recovery, however often the nodes log it. A network has recovered
+ * when a node regains communication with another, or when the interfaces of two nodes have come up, as
+ * happens when a node rejoins.
  */
 export function networkNews(events: readonly DomainEvent[]): readonly NetworkNews[] {
   const backOn = new Map<string, Set<string>>();
@@ -26,7 +27,7 @@ export function networkNews(events: readonly DomainEvent[]): readonly NetworkNew
       const back = backOn.get(network);
       if (back === undefined) continue;
       back.add(node);
-      // Who hears a node again is heard itself.
+      // Regained communication means that the reporting node is reachable too.
       if (event.type === 'network.communicationRegained') back.add(on);
       if (back.size < 2) continue;
       backOn.delete(network);

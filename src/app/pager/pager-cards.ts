@@ -7,32 +7,32 @@ import { type CallName, calling } from './calls.ts';
 import { type NetworkNews, networkNews } from './network-news.ts';
 import { reported, type Tickets, ticketOf } from './tickets.ts';
 
-/** One message of the pager: symptoms and people's words, never the cause. */
+/** A pager message. It reports a symptom or a user complaint, never the cause. */
 export interface PagerMessage {
-  /** Stays the same while the message is shown. */
+  /** Stable for as long as the message is shown. */
   readonly id: string;
   readonly at: SimTime;
   readonly tone: PagerTone;
   readonly title: string;
   readonly body: string;
-  /** People tell of an outage of theirs. */
+  /** Whether users are reporting an outage. */
   readonly isOutage: boolean;
 }
 
-/** Who is heard besides the cluster and its users. */
+/** Message sources in addition to the cluster and its users. */
 export interface Voices {
   readonly tickets?: Tickets | undefined;
   readonly hasManager?: boolean;
-  /** Only full monitoring rings when a spare is missing; absent: it is full. */
+  /** Only `full` monitoring, the default, raises alerts about lost redundancy. */
   readonly monitoring?: Monitoring | undefined;
 }
 
-/** What the pager reads: what happened until now, and the work that some of it is about. */
+/** The part of the world that the pager reads: events, the current time and jobs. */
 export type PagedWorld = Pick<World, 'events' | 'now'> & {
   readonly entities: Pick<World['entities'], 'job'>;
 };
 
-/** All messages up to now, oldest first. A pure function, so that the slider of the debrief could show the pager too. */
+/** Returns all messages so far, oldest first. It is pure, so it also works on past states. */
 export function pagerMessages(
   world: PagedWorld,
   translate: Translate,
@@ -41,14 +41,17 @@ export function pagerMessages(
   return createPager(translate, voices)(world);
 }
 
-/** The newest first; but as long as people are without mail nothing stands above what they say. */
+/** Sorts messages newest first. During an outage, the latest user report is pinned to the top. */
 export function inSight(messages: readonly PagerMessage[], usersWait: boolean): readonly PagerMessage[] {
   const newest = messages.toReversed();
   const people = usersWait ? newest.find(({ isOutage }) => isOutage) : undefined;
   return people === undefined ? newest : [people, ...newest.filter((message) => message !== people)];
 }
 
-/** A pager of one language. It puts each message into words once, and gives the same list until something else rings. */
+/**
+ * Creates a memoized message selector for one language. It translates each message once and returns the same
+ * array until the messages change.
+ */
 export function createPager(
   translate: Translate,
   voices: Voices = {},
@@ -58,7 +61,7 @@ export function createPager(
   const inWords = (ring: Ring, world: PagedWorld): PagerMessage | null => {
     const id = ring.turn === '' ? String(ring.event.id) : `${ring.event.id}.${ring.turn}`;
     const known = written.get(id);
-    // Another run has other events under the same numbers.
+    // Event IDs are reused between runs, so compare the event objects.
     if (known?.event === ring.event) return known.message;
     const card =
       ring.turn === 'ticket'
@@ -81,16 +84,16 @@ export function createPager(
   };
 }
 
-/** The cluster may give up on a group several times in one instant; people read it once. */
+/** Detects duplicates, because the cluster can report the same group failure several times at once. */
 const saysTheSame = (one: PagerMessage, other: PagerMessage | undefined): boolean =>
   one.at === other?.at && one.title === other.title && one.body === other.body;
 
-/** Something that may ring, not yet in words. `turn` tells several rings of one event apart; it is part of the message's id. */
+/** An untranslated alert. `turn` distinguishes alerts for the same event and is part of the message ID. */
 interface Ring {
   readonly event: DomainEvent;
   readonly at: SimTime;
   readonly turn: '' | NetworkNews['turn'] | CallName | 'ticket';
-  /** What the words of a turn name. */
+  /** Placeholder values for the message text. */
   readonly params?: Readonly<Record<string, string | number>>;
 }
 
@@ -107,7 +110,7 @@ function ringsOf(
   const turns = networkNews(events).map(
     ({ event, network, turn }): Ring => ({ event, at: event.at, turn, params: { network } }),
   );
-  // Told by the turns of the network: each member logs its silence, and more than once.
+  // Every node logs `network.down`, sometimes repeatedly. The status changes above replace those events.
   const others = events
     .filter(({ type }) => type !== 'network.down')
     .filter(({ type }) => monitoring === 'full' || !type.startsWith('risk.'));
@@ -135,14 +138,14 @@ function cardOf(
   };
 }
 
-/** Better words than the event has: which work on which disk it was. */
+/** For a job event, returns text parameters that describe the operation and its disk. */
 function knownOf(event: DomainEvent, { entities }: PagedWorld, translate: Translate) {
   if (event.type !== 'job.finished' && event.type !== 'job.failed') return {};
   const job = entities.job[event.data.job as JobId];
   return job === undefined ? {} : { jobKind: jobWords(job, translate) };
 }
 
-/** At one instant the order is that of the events. */
+/** Returns the event ID, which orders messages that have the same timestamp. */
 function orderOf({ id }: PagerMessage): number {
   return Number.parseInt(id, 10);
 }

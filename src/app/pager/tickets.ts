@@ -4,13 +4,13 @@ import { troubleBegunBy } from '#domain/selectors';
 import { minutes, ms, type SimTime } from '#kernel';
 import type { LevelText } from '#levels';
 
-/** What people report of a fault, in their own words, by its id. */
+/** Help desk ticket text, keyed by fault ID. */
 export type Tickets = NonNullable<LevelText['tickets']>;
 
-/** So long after a fault somebody has noticed it and written. */
+/** The time between a fault and the ticket that reports it. */
 const NOTICED_AFTER = minutes(1);
 
-/** The faults that somebody has noticed by now, and when. */
+/** Returns the fault events whose tickets are due by `now`, each with its ticket time. */
 export function reported(
   events: readonly DomainEvent[],
   now: SimTime,
@@ -20,7 +20,7 @@ export function reported(
     .map((event) => ({ event, at: ms(event.at + NOTICED_AFTER) }));
 }
 
-/** The card with the ticket of a fault; null where the level has none for it. */
+/** Returns the pager card for a fault's ticket, or null if the level defines no ticket for it. */
 export function ticketOf(event: DomainEvent, tickets: Tickets): PagerCard | null {
   const ticket = tickets[troubleBegunBy(event)?.replace('fault:', '') ?? ''];
   return ticket === undefined ? null : { tone: 'warning', title: ticket.from, body: ticket.says };

@@ -3,7 +3,7 @@ import type { Session } from '#session';
 import { hrefOf } from '../routes/route.ts';
 import { levelOfWorkshop, workshopOf } from '../store/own-levels.ts';
 
-/** The way from a room of the editor back to it. */
+/** Links back to the level editor if the run was started from it. */
 export function BackToEditor({ session }: { readonly session: Session }) {
   const { t } = useTranslation('app');
   const { id } = session.level;

@@ -5,7 +5,7 @@ import { useTitleOf } from '../game/level-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { useStandingClock } from './use-standing-clock.ts';
 
-/** The briefing over the room: everything behind it stays as it is, time too, and the seed is no matter while a run goes on. */
+/** Shows the briefing during a run and pauses the simulation while it is open. */
 export function BriefingDialog(props: { readonly game: Game; readonly onClose: () => void }) {
   const { t } = useTranslation(['app', 'room']);
   const { game, onClose } = props;
@@ -14,7 +14,7 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
   return (
     <ModalDialog title={useTitleOf(level)} onClose={onClose} size="page">
       <p className="app-notice briefing-clock">{game.isExam ? <ExamClocks /> : t('brief.clockStands')}</p>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be in reach of the keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
         <BriefingStory level={level} isPlanFirst />
         <div className="briefing-column">
@@ -30,7 +30,7 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
   );
 }
 
-/** On its own, since only exams have fetched these texts. */
+/** A separate component because the `exam` translations are loaded only during exams. */
 function ExamClocks() {
   return useTranslation('exam').t('run.clocks');
 }

@@ -8,7 +8,7 @@ import { act } from '../rack-room/act.ts';
 import { portText } from '../rack-room/port-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 
-/** Opens the dialog in which a technician is called. Nothing to see before there is a cluster. */
+/** Opens the Call a technician dialog. Hidden until a cluster exists. */
 export function CallTechnician({ session, world }: { readonly session: Session; readonly world: World }) {
   const { t } = useTranslation(['app', 'room']);
   const [isOpen, setOpen] = useState(false);
@@ -26,7 +26,7 @@ export function CallTechnician({ session, world }: { readonly session: Session; 
 function CallDialog({ session, onClose }: { readonly session: Session; readonly onClose: () => void }) {
   const { t } = useTranslation(['app', 'room']);
   const id = useId();
-  // What can be called for is what was there when the dialog opened: a list that changes under the hand is of no use.
+  // Snapshot the options when the dialog opens so that they do not change while the user is choosing.
   const [world] = useState(session.frame().world);
   const [calls] = useState(() => technicianCalls(world));
   const kinds = [...new Set(calls.map(({ fault }) => fault))];

@@ -10,16 +10,16 @@ import { workshopOf } from '../store/own-levels.ts';
 
 const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
 
-/** Whether the coach helps in this level, and the way to change that. Null where there is none, as in a test of skill. */
+/** Returns the coach's on/off state and a toggle, or null if the coach is unavailable, as in a test. */
 export function useCoach({ session, isTrial }: Game): { readonly isOn: boolean; toggle(): void } | null {
   const [{ coach }, change] = useSettings();
   const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
-  // In the rooms of the editor nobody knows the way: it is just being made. Where something is tried there is none.
+  // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
   if (session.level.isTest === true || isTrial || workshopOf(session.level.id) !== null) return null;
   return { isOn, toggle: () => change({ coach: isOn ? 'off' : 'on' }) };
 }
 
-/** The coach, if he is wanted; in a level that offers him, the question. */
+/** Loads and renders the coach when it is turned on. */
 export function CoachPlace(props: {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
@@ -37,13 +37,13 @@ export function CoachPlace(props: {
   );
 }
 
-/** Asks once whether the coach shall come. */
+/** Asks once whether to turn on the coach, in levels that offer it. */
 export function CoachOffer({ game }: { readonly game: Game }) {
   const { t } = useTranslation('coach');
   const [settings, change] = useSettings();
   const answer = (coach: 'on' | 'off') => {
     change({ coach });
-    // The question goes, and with it the button that had the focus.
+    // The focused button is about to be removed, so move focus to the heading.
     document.querySelector('h1')?.focus();
   };
   if (game.session.level.coach !== 'offered' || settings.coach !== 'level') return null;

@@ -6,8 +6,8 @@ import { hrefOf } from '../routes/route.ts';
 import { useWorld } from './use-frame.ts';
 
 /**
- * Says that the run has ended and leads to the debrief, for as long as one looks around. It comes up where nothing
- * else is pressed: the run can end in the middle of anything, and what was meant for something else must not land here.
+ * Announces the end of the run and links to the debrief. A run can end at any moment, so the link appears
+ * away from other controls, where it cannot intercept a click.
  */
 export function Ended({ game: { session, tasks } }: { readonly game: Game }) {
   const { t } = useTranslation('room');
@@ -33,7 +33,7 @@ export function Ended({ game: { session, tasks } }: { readonly game: Game }) {
   );
 }
 
-/** The texts of exams are there in exams only. */
+/** A separate component because the `exam` translations are loaded only during exams. */
 function ToTasks() {
   const { t } = useTranslation('exam');
   return t('run.back');

@@ -13,7 +13,7 @@ interface GameMenuProps {
   readonly onRestart: () => void;
 }
 
-/** The ways out of the room, and what can be done with the run as a whole. */
+/** The in-game menu, with navigation links and actions such as export and restart. */
 export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
   const { t } = useTranslation(['app', 'room', 'coach']);
   const coach = useCoach(game);
@@ -32,7 +32,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
         data-kind="quiet"
         onClick={() => {
           close();
-          // A dialog gives the focus back to what had it, and this entry is gone by then.
+          // A closing dialog restores focus to its opener. This item will be gone, so focus the menu button.
           root.current?.querySelector('button')?.focus();
           run();
         }}
@@ -49,7 +49,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
     </li>
   );
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: Escape closes from wherever inside the focus is
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape from any focused descendant
     <div
       className="menu"
       ref={root}
@@ -89,7 +89,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
   );
 }
 
-/** Closes the menu when a pointer goes down elsewhere. */
+/** Closes the menu when the user clicks outside it. */
 function useClosedOutside(
   root: RefObject<HTMLElement | null>,
   isOpen: boolean,

@@ -7,7 +7,7 @@ import { shortcutActions } from '../store/shortcuts.ts';
 
 const figures = ['withoutMail', 'lost', 'availability', 'atRisk'] as const;
 
-/** The keys of the room, as they are mapped now, and what the figures above it mean. */
+/** Lists the current keyboard shortcuts and explains the metrics in the top bar. */
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTranslation(['app', 'room']);
   const [settings] = useSettings();

@@ -4,16 +4,15 @@ import { currentRoute } from '../routes/use-route.ts';
 import type { Services } from '../services/services.ts';
 import { isOwnId } from '../store/own-levels.ts';
 
-/** On a slow line something must be seen before everything is there. */
+/** The maximum delay before the first render, so that a slow connection does not leave the page blank. */
 const PATIENCE_MS = 600;
 
-/** Waits for the rest before the first render, so that the room is drawn without a loading screen in between. */
+/** Waits for preloading to finish, so that the rack room appears without a loading screen. */
 type Finish = (services: Services, preloadScreen: () => Promise<void>) => Promise<void>;
 
 /**
- * Fetches at once what a link into a room will need in the end, instead of finding out one after the other on the way:
- * the level with its drawings, and Phaser, which is started while the rest arrives. Does nothing for any other address.
- * What fails here fails again, and is reported, where it is needed.
+ * If the URL points to the play screen, loads the game code, the level and Phaser in parallel to avoid a
+ * request waterfall. Errors are ignored here because the regular loading path reports them.
  */
 export function hurryToRoom(): Finish {
   const route = currentRoute();
@@ -28,7 +27,7 @@ export function hurryToRoom(): Finish {
   };
 }
 
-/** Phaser takes longest and is not waited for: the rest of the screen is rendered meanwhile. */
+/** Loads the level and starts Phaser. Phaser is the slowest part, so rendering does not wait for it. */
 async function prepareRoom(levelId: string): Promise<void> {
   const fetched = isOwnId(levelId) ? null : loadLevel(levelId);
   const { prepareRackScene } = await loadSceneCode();

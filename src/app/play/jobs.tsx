@@ -6,7 +6,7 @@ import { formatDuration, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { usePace } from './use-frame.ts';
 
-/** Jobs of Windows, and runs of GOexchange. */
+/** Returns the running Windows jobs and GOexchange maintenance runs. */
 function workUnderWay(world: World) {
   const jobs = rows(world, 'job').filter((job) => job.state === 'running');
   const runs = rows(world, 'node').flatMap((node) => {
@@ -19,7 +19,7 @@ function workUnderWay(world: World) {
   return [...jobs.map((job) => ({ ...job, words: jobWords(job, translate) })), ...runs];
 }
 
-/** Long work that goes on, with its progress and the way to skip ahead. */
+/** Shows progress bars for long-running operations, with a button to skip ahead. */
 export function Jobs({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('room');
   const pace = usePace(game.pacer);

@@ -11,7 +11,7 @@ import { useFocusOn } from './use-focus-on.ts';
 
 const ServerDesktop = lazyView(async () => (await loadConsoles()).ServerDesktop);
 
-/** The KVM over the room: the screen of one server at a time, switched by tabs. Desktops that were opened stay as they are. */
+/** An overlay that shows one server screen at a time. Each desktop keeps its state while it is hidden. */
 export function KvmPanel(props: {
   readonly session: Session;
   readonly world: World;

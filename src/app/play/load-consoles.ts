@@ -1,6 +1,6 @@
 import { loadTexts } from '#i18n';
 
-/** Fetches the screens of the servers with their texts and looks. */
+/** Loads the console code, translations and styles. */
 export async function loadConsoles(): Promise<typeof import('#consoles')> {
   const [consoles] = await Promise.all([
     import('#consoles'),

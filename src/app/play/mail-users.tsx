@@ -10,7 +10,7 @@ interface Way {
   readonly without: number;
 }
 
-/** The users of all EVSs in service together, by their ways to the mail. */
+/** Totals the users and affected users by client type, across all EVSs in service. */
 function waysOf(world: World): readonly Way[] {
   const found = servingEvss(world).flatMap(({ id }) => clientService(world, id));
   return clientKinds.flatMap((client) => {
@@ -22,7 +22,7 @@ function waysOf(world: World): readonly Way[] {
   });
 }
 
-/** How the users get at their mail and who of them cannot; only in levels that tell of it. */
+/** Shows mailbox access by client type. Hidden in levels that do not define client types. */
 export function MailUsers({ world }: { readonly world: World }) {
   const { t } = useTranslation('room');
   if (world.clients === undefined) return null;

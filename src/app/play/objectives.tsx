@@ -10,7 +10,7 @@ import { useWorld } from './use-frame.ts';
 const stageNames = ['nudge', 'way', 'steps'] as const;
 const signs = { met: '✓', open: '○', later: '·' } as const;
 
-/** What is to be reached, with hints in stages: a nudge, the way, the very steps. */
+/** Lists the level's objectives, with hints in three levels of detail. */
 export function Objectives({ game }: { readonly game: Game }) {
   const { t, i18n } = useTranslation('room');
   const { director, session } = game;
@@ -64,7 +64,7 @@ function Hints(props: {
   const newest = view.hintsShown;
   const before = useRef(newest);
   useEffect(() => {
-    // A further hint must be seen; those of an earlier sitting are not what one has come for.
+    // Scroll to a newly revealed hint, but not to hints restored from a save.
     if (newest > before.current) list.current?.children[newest - 1]?.scrollIntoView({ block: 'nearest' });
     before.current = newest;
   }, [newest]);
@@ -106,7 +106,7 @@ function Hints(props: {
   );
 }
 
-/** A stage of the hints: what it says, or that it is still to be had. */
+/** Shows one hint, or a placeholder if it has not been revealed. */
 function Hint(props: {
   readonly stage: number;
   readonly all: number;
@@ -133,7 +133,7 @@ function Hint(props: {
   );
 }
 
-/** Draws the component again when a hint was shown. */
+/** Rerenders the component when a hint is revealed. */
 function useHints(game: Game): void {
   const subscribe = useCallback((listener: () => void) => game.director.subscribe(listener), [game]);
   useSyncExternalStore(subscribe, () => JSON.stringify(game.director.shown()));

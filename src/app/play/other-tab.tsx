@@ -7,7 +7,7 @@ import { useServices } from '../services/services.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { readRun } from '../store/runs.ts';
 
-/** Stands in for the room while another tab plays its run, and goes on with it as soon as that one lets go. */
+/** Shown while the run is open in another tab. Resumes the run here when that tab releases it. */
 export function OtherTab({ levelId, onFree }: { readonly levelId: string; readonly onFree: () => void }) {
   const { t } = useTranslation('app');
   const { keeper } = useServices();
@@ -17,7 +17,7 @@ export function OtherTab({ levelId, onFree }: { readonly levelId: string; readon
       await runIsOurs(levelId);
       const run = await readRun(keeper, levelId);
       if (!isWanted) return;
-      // To enter the room of a run that has ended is to begin a new one, for which nobody has asked.
+      // Opening a level whose run has ended would start a new run, so show the debrief instead.
       if (run === null || run.outcome === 'running') onFree();
       else navigate({ screen: 'debrief', levelId }, 'replace');
     };

@@ -12,7 +12,7 @@ import { createPager, inSight, type PagerMessage } from '../pager/pager-cards.ts
 import { useSettings } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 
-/** Messages that are shown at once; older ones are behind a disclosure. */
+/** Older messages go into a collapsed section. */
 const SHOWN = 5;
 const tones: Readonly<Record<PagerTone, Tone>> = {
   alarm: 'alarm',
@@ -21,11 +21,11 @@ const tones: Readonly<Record<PagerTone, Tone>> = {
   info: 'neutral',
 };
 
-/** What rings: alerts and people's calls, the newest first. */
+/** Lists alerts and calls, newest first. */
 export function PagerPanel(props: {
   readonly world: World;
   readonly level: CompiledLevel;
-  /** What one can do about it, below the messages. */
+  /** Actions to show below the messages. */
   readonly children?: ReactNode;
 }) {
   const { world, level } = props;
@@ -36,7 +36,7 @@ export function PagerPanel(props: {
   const older = newest.slice(SHOWN);
   const scroll = useRef<HTMLDivElement>(null);
   const latest = messages.at(-1)?.id;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what has just rung must be seen, wherever one was reading
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll to the top for each new message
   useEffect(() => {
     if (scroll.current !== null) scroll.current.scrollTop = 0;
   }, [latest]);
@@ -52,7 +52,7 @@ export function PagerPanel(props: {
       <div
         className="pager-scroll"
         ref={scroll}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be in reach of the keyboard
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
         tabIndex={0}
         role="group"
         aria-labelledby="pager-title"
@@ -92,7 +92,7 @@ function useMessages(world: World, level: CompiledLevel): readonly PagerMessage[
     [level, language, managerMuted],
   );
   const second = Math.floor(world.now / 1000);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: calls come at whole seconds
+  // biome-ignore lint/correctness/useExhaustiveDependencies: calls need updating only once per second
   return useMemo(() => pager(world), [pager, world.events, second]);
 }
 
@@ -116,7 +116,7 @@ interface MessageProps {
   readonly startsAtMs: number;
 }
 
-/** The world changes many times a second, a message never does. */
+/** Memoized because the world changes many times per second, but messages are immutable. */
 const Message = memo(function Message({ message, startsAtMs }: MessageProps) {
   const { t } = useTranslation('room');
   return (
@@ -134,7 +134,7 @@ const Message = memo(function Message({ message, startsAtMs }: MessageProps) {
   );
 });
 
-/** Reads out what is new since the panel appeared; what was there before is history. */
+/** Announces new messages to screen readers. Skips those that existed on mount. */
 function useAnnounced(messages: readonly PagerMessage[]): void {
   const known = useRef<Set<string> | null>(null);
   useEffect(() => {

@@ -10,7 +10,7 @@ import { OtherTab } from './other-tab.tsx';
 import { RoomScreen } from './room-screen.tsx';
 import { SeedConflict } from './seed-conflict.tsx';
 
-/** Opens the level's game, or says why it cannot, and shows the room. */
+/** Opens the level and shows the game, or explains why it cannot be opened. */
 export function PlayScreen({ levelId, seed }: { readonly levelId: string; readonly seed: number | null }) {
   const services = useServices();
   const [attempt, setAttempt] = useState(0);
@@ -19,7 +19,7 @@ export function PlayScreen({ levelId, seed }: { readonly levelId: string; readon
     () => enterGame(services, levelId, seed),
     `${levelId}?${seed ?? 'any'}#${attempt}/${handovers}`,
   );
-  // A seed that was drawn comes into the address afterwards: the game in memory is already the one it names.
+  // Adding a generated seed to the URL triggers another load. Keep showing the active game meanwhile.
   const game = gameOfLevel(levelId, seed) ?? (entry?.kind === 'game' ? entry.game : null);
   const drawn = game !== null && seed === null ? game.session.seed : null;
   useEffect(() => {

@@ -4,10 +4,10 @@ import { HandbookDialog } from '../handbook/handbook-dialog.tsx';
 import type { Opening } from '../handbook/handbook-sheet.tsx';
 import { useStandingClock } from './use-standing-clock.ts';
 
-/** Opens the handbook over the room; undefined in an exam. */
+/** Provides a callback that opens the handbook dialog. Undefined during exams. */
 export const OpenHandbook = createContext<((at: Opening) => void) | undefined>(undefined);
 
-/** Lets everything inside open the handbook. */
+/** Hosts the handbook dialog and lets descendants open it. */
 export function RoomHandbook({ game, children }: { readonly game: Game; readonly children: ReactNode }) {
   const [opened, setOpened] = useState<{ readonly at: Opening } | null>(null);
   const open = useCallback((at: Opening) => setOpened({ at }), []);

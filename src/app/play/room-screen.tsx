@@ -43,15 +43,15 @@ import './play.css';
 interface RoomScreenProps {
   readonly game: Game;
   readonly onRestart: () => void;
-  /** What stands above the objectives. */
+  /** Extra sidebar content, shown above the objectives. */
   readonly aside?: ReactNode;
-  /** What stands in place of the objective that is worked on. */
+  /** Content that replaces the current objective bar. */
   readonly goal?: ReactNode;
-  /** Opens the briefing at once: for who has come here without reading it. */
+  /** Opens the briefing on mount, for users who did not come through the briefing screen. */
   readonly isToBrief?: boolean;
 }
 
-/** The room with everything around it: score above, racks to the left, pager and objectives to the right. */
+/** The main game layout: the score at the top, racks on the left, and pager and objectives on the right. */
 export function RoomScreen(props: RoomScreenProps) {
   return (
     <RoomHandbook game={props.game}>
@@ -64,12 +64,12 @@ function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenPro
   const { t } = useTranslation('room');
   const { session } = game;
   const [view, setView] = useState<View>('room');
-  // By its id: Windows Setup may give the server another name while its screen is shown.
+  // Store the ID because Windows Setup can rename the server while its screen is open.
   const [node, setNode] = useState<NodeId | null>(null);
   const [dialog, setDialog] = useState<OpenDialog>(isToBrief ? 'briefing' : 'none');
   const room = useRef<RoomHandle | null>(null);
   const [hasRoom, setHasRoom] = useState(true);
-  // The room first: what stands beside it is drawn while the eye already wanders about the racks.
+  // Defer the surrounding panels until the rack room is ready, so that the racks appear first.
   const [isRoomUp, setRoomUp] = useState(false);
   const captions = useSound(session);
   useRunNotices(game);
@@ -84,7 +84,7 @@ function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenPro
     setView(next);
   };
   const showPort = (port: PortId) => {
-    // On a narrow screen the list covers the room.
+    // On a narrow screen, the wiring list covers the rack room.
     if (matchMedia('(width < 900px)').matches) setView('room');
     room.current?.showPort(port);
   };
@@ -149,7 +149,7 @@ function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenPro
   );
 }
 
-/** What the trainee should know or decide, until it is put away. */
+/** Persistent notices and prompts shown over the rack room. */
 function Notices({ game, isInRoom }: { readonly game: Game; readonly isInRoom: boolean }) {
   return (
     <div className="keeping">
@@ -164,7 +164,7 @@ function Notices({ game, isInRoom }: { readonly game: Game; readonly isInRoom: b
 
 type OpenDialog = 'none' | 'parts' | 'help' | 'briefing' | 'restart';
 
-/** What the menu opens over everything. */
+/** Renders the open modal dialog, if any. */
 function Dialogs(props: {
   readonly open: OpenDialog;
   readonly game: Game;
@@ -192,7 +192,7 @@ function Parts({ session, onClose }: { readonly session: Session; readonly onClo
   return <PartsDialog session={session} world={useWorld(session)} onClose={onClose} />;
 }
 
-/** What lies over the room: the wiring list, a server's screen, a moment that deserves a picture. */
+/** Renders the wiring list, server screen and milestone card over the rack room. */
 function Windows(props: {
   readonly game: Game;
   readonly view: View;
@@ -264,7 +264,7 @@ function Side(props: {
   );
 }
 
-/** The answer to the last deed, for a while. It is read out by the announcer. */
+/** Briefly shows feedback on the last action. `Announcer` delivers the same text to screen readers. */
 function Answer({ session }: { readonly session: Session }) {
   const shown = useStore(notice);
   const world = useWorld(session);
@@ -276,7 +276,7 @@ function Answer({ session }: { readonly session: Session }) {
   );
 }
 
-/** Tells that the run was begun with an earlier version of the game. */
+/** Notifies the trainee that the run was started in an earlier version of the game. */
 function NewerRulesNotice({ session }: { readonly session: Session }) {
   const { t } = useTranslation('room');
   const [isRead, setRead] = useState(false);
@@ -291,7 +291,7 @@ function NewerRulesNotice({ session }: { readonly session: Session }) {
   );
 }
 
-/** Nobody looks after the room any more, whichever way it was left. */
+/** Pauses the simulation when the user leaves the screen. */
 function useClockStopsOnLeaving(game: Game): void {
   useEffect(() => () => game.pacer.setPace('paused'), [game]);
 }

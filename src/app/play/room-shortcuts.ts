@@ -7,14 +7,14 @@ import type { Settings } from '../store/settings.ts';
 import type { ShortcutAction } from '../store/shortcuts.ts';
 import { useShortcuts } from './use-shortcuts.ts';
 
-/** What the single keys of the room act on. */
+/** The state and callbacks that the keyboard shortcuts operate on. */
 export interface ShortcutTargets {
   readonly game: Game;
   readonly room: RefObject<RoomHandle | null>;
   readonly view: View;
   readonly show: (view: View) => void;
   readonly onHelp: () => void;
-  /** While a dialog is open the keys are its own. */
+  /** Disables the shortcuts while a dialog is open. */
   readonly isOff: boolean;
 }
 
@@ -34,7 +34,7 @@ const deeds: Readonly<Record<ShortcutAction, Deed>> = {
   help: ({ onHelp }) => onHelp(),
 };
 
-/** Runs the single keys of the room. */
+/** Binds the play screen's single-key shortcuts. */
 export function useRoomShortcuts(on: ShortcutTargets): void {
   const [settings, change] = useSettings();
   useShortcuts(settings, (action) => {

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { NoticePage } from '../shell/notice-page.tsx';
 
-/** A link asks for one seed while a game with another is running: the player decides, nothing is thrown away unasked. */
+/** Asks whether to resume or start over when a link's seed differs from that of the run in progress. */
 export function SeedConflict(props: {
   readonly running: number;
   readonly wanted: number;

@@ -3,7 +3,7 @@ import type { World } from '#domain';
 import { computerState, lineState, rows } from '#domain/selectors';
 import { lineWords, portText } from '../rack-room/port-text.ts';
 
-/** The servers of the room with a button for the screen of each. */
+/** Shows a button for each server that opens its screen. */
 export function ServerScreens(props: {
   readonly world: World;
   readonly shown: string | null;
@@ -38,10 +38,10 @@ export function ServerScreens(props: {
   );
 }
 
-/** As many cables without a link are named beside the room; the wiring list has all. */
+/** The summary lists at most this many cables without a link. The wiring list shows them all. */
 const SHOWN_DARK = 6;
 
-/** How the cabling stands in one look, and the way to the wiring list. */
+/** Summarizes the cable status, with a button that opens the wiring list. */
 export function WiringSummary({ world, onOpen }: { readonly world: World; readonly onOpen: () => void }) {
   const { t } = useTranslation('room');
   const cables = rows(world, 'cable');

@@ -8,7 +8,7 @@ const views = [
   { id: 'pager', key: 'viewPager', sign: '☎' },
 ] as const;
 
-/** The bar at the foot of a narrow screen. */
+/** The bottom navigation bar on narrow screens. */
 export function TabBar({ view, onView }: { readonly view: View; readonly onView: (view: View) => void }) {
   const { t } = useTranslation('room');
   return (

@@ -16,7 +16,7 @@ import { usePace, useWorld } from './use-frame.ts';
 
 const paces = ['paused', '1', '10', '60'] as const;
 
-/** Time and score: the top bar is what the trainee is measured by. */
+/** Shows the clock, speed controls, score and menu. */
 export function TopBar({
   game,
   onHelp,
@@ -80,7 +80,9 @@ export function TopBar({
   );
 }
 
-/** Says nothing before anybody has had mail: there is nothing yet that could be available. */
+/**
+ * Shows a dash until users have connected for the first time, because availability is undefined until then.
+ */
 function Availability({ session }: { readonly session: Game['session'] }) {
   const { t } = useTranslation('room');
   const world = useWorld(session);
@@ -108,7 +110,9 @@ function Availability({ session }: { readonly session: Game['session'] }) {
   );
 }
 
-/** The paces are one choice. The jump is a deed of its own: arrow keys on their way along the paces must not set it off. */
+/**
+ * The speed selector. Next event is a separate button so that arrowing through the speeds cannot trigger it.
+ */
 function PaceControl({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
   const pace = usePace(game.pacer);
@@ -163,7 +167,7 @@ function NextSign() {
 
 function Value(props: {
   readonly label: string;
-  /** The label where there is little room. */
+  /** A shorter label for narrow screens. */
   readonly short?: string;
   readonly children: ReactNode;
   readonly tone?: Tone;

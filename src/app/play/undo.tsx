@@ -7,11 +7,11 @@ import { notify } from '../rack-room/notices.ts';
 import { clockText } from './clock-text.ts';
 import { useWorld } from './use-frame.ts';
 
-/** Where Ctrl+Z belongs to a text, or to a question that waits for its answer. */
+/** Ctrl+Z does not undo game actions while focus is in a form field or dialog. */
 const KEYS_BELONG_TO =
   'input:not([type=checkbox], [type=radio]), textarea, select, dialog, [contenteditable=true]';
 
-/** Takes back what the trainee did last, by a press or with Ctrl+Z. */
+/** Undoes the trainee's last action. Also handles Ctrl+Z. */
 export function UndoButton({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
   useWorld(game.session);
@@ -31,7 +31,7 @@ export function UndoButton({ game }: { readonly game: Game }) {
 function undo({ deeds, session, pacer }: Game): void {
   const deed = deeds.newest();
   if (deed === null) return;
-  // Nobody goes back in order to be rushed past the same moment again.
+  // Drop to normal speed so that the trainee has time to try again.
   if (pacer.pace() !== 'paused') pacer.setPace(1);
   deeds.takeBack();
   const { world } = session.frame();

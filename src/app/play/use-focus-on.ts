@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react';
 
-/** Takes the focus when the panel opens, to `selector` inside of it if that is there, and gives it back when it closes. */
+/** Focuses the panel, or its `selector` match, when it opens. Restores the previous focus when it closes. */
 export function useFocusOn(panel: RefObject<HTMLElement | null>, isOpen: boolean, selector?: string): void {
   const opener = useRef<Element | null>(null);
   useEffect(() => {

@@ -4,7 +4,10 @@ import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { forgetNotices, notify } from '../rack-room/notices.ts';
 
-/** Says why time has come down to its real pace: what can be noticed in the room, never the cause. A room that is left takes its answers with it. */
+/**
+ * Shows a notice when a failure slows the game to normal speed. The notice names the symptom, never the
+ * cause. Clears all notices on unmount.
+ */
 export function useRunNotices(game: Game): void {
   useEffect(() => {
     const stop = game.pacer.onSlowedDown((failure) => {

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { Settings } from '../store/settings.ts';
 import { actionOfKey, type ShortcutAction } from '../store/shortcuts.ts';
 
-/** Where keys write, choose or run menus: there a single key is not ours. Consoles are machines of their own. */
+/** Shortcuts are ignored inside elements that handle keys themselves, including server screens. */
 const KEYS_BELONG_TO = [
   'input',
   'textarea',
@@ -10,7 +10,7 @@ const KEYS_BELONG_TO = [
   'dialog',
   '[contenteditable=true]',
   '[role=listbox]',
-  // The wiring list takes only arrow keys.
+  // The wiring list uses only navigation keys, so shortcuts still work there.
   '[role=grid]:not(.wiring-grid)',
   '[role=treegrid]',
   '[role=tree]',
@@ -21,7 +21,7 @@ const KEYS_BELONG_TO = [
   '.kvm-panel',
 ].join(', ');
 
-/** Runs single-key shortcuts while nothing else wants the keys. */
+/** Calls `run` for a single-key shortcut, unless the focused element needs the key. */
 export function useShortcuts(settings: Settings, run: (action: ShortcutAction) => void): void {
   const latest = useRef({ settings, run });
   latest.current = { settings, run };
@@ -32,7 +32,7 @@ export function useShortcuts(settings: Settings, run: (action: ShortcutAction) =
       if (event.ctrlKey || event.altKey || event.metaKey) return;
       const target = event.target instanceof Element ? event.target : null;
       if (target?.closest(KEYS_BELONG_TO) !== null && target !== null) return;
-      // Space and Enter press the button or link that has the focus.
+      // Space and Enter must still activate the focused button or link.
       if ((event.key === ' ' || event.key === 'Enter') && target?.closest('button, a[href], summary') != null)
         return;
       const action = actionOfKey(now.settings.shortcuts, event.key);

@@ -7,7 +7,7 @@ import { useSettings } from '../services/services.ts';
 
 const CAPTION_MS = 3500;
 
-/** Plays what is to be heard of a session and gives the captions of it. */
+/** Plays sounds for the session's events and returns their captions. */
 export function useSound(session: Session): readonly Caption[] {
   const [settings] = useSettings();
   const [captions, setCaptions] = useState<readonly Caption[]>([]);
@@ -35,7 +35,7 @@ export function useSound(session: Session): readonly Caption[] {
     [audio, session],
   );
   useEffect(() => {
-    // Browsers let a page make sound only after the first gesture.
+    // Browsers block audio until the first user gesture.
     const unlock = () => void audio.unlock();
     document.addEventListener('pointerdown', unlock);
     document.addEventListener('keydown', unlock);

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { Game } from '../game/game.ts';
 
-/** Reading costs nothing: time stands while the page is open, and goes on at the pace that it had. */
+/** Pauses the simulation while the component is mounted, then restores the previous speed. */
 export function useStandingClock({ pacer }: Game): void {
   useEffect(() => {
     const before = pacer.pace();

@@ -7,7 +7,7 @@ import type { Session } from '#session';
 import { notify } from './notices.ts';
 import { portText } from './port-text.ts';
 
-/** Hands a command to the engine and tells the trainee what came of it, when that cannot be seen. */
+/** Submits a command and shows its rejection, its first warning, or an optional success message. */
 export function act(
   session: Session,
   command: Command,
@@ -26,7 +26,7 @@ export function act(
   return verdict;
 }
 
-/** Plugs a cable in. `auto` takes the one that an experienced hand would take. */
+/** Connects two ports. `auto` selects the appropriate cable type. */
 export function plugIn(session: Session, from: PortId, to: PortId, cable: ShelfCable): Verdict {
   const { world } = session.frame();
   const cableKind = cable === 'auto' ? cableFor(world, from, to) : cable;
@@ -46,7 +46,7 @@ export function plugIn(session: Session, from: PortId, to: PortId, cable: ShelfC
   );
 }
 
-/** Whether the new cable carries, and if not what stands in the way as far as it can be seen. */
+/** Describes the new cable's link or power state, including any visible reason why it is down. */
 function linkWords(world: World, from: PortId, to: PortId): string {
   const isPower = ['inlet', 'outlet'].includes(world.entities.port[from]?.portKind ?? '');
   if (portLink(world, from) === 'up') return t(`room:wiring.done.${isPower ? 'feedUp' : 'linkUp'}`);
@@ -64,31 +64,30 @@ function linkWords(world: World, from: PortId, to: PortId): string {
   return t(`room:wiring.done.${isPower ? 'feedMissing' : 'linkMissing'}`);
 }
 
-/** Pulls the cable out of a port. */
+/** Disconnects the cable from a port. */
 export function unplug(session: Session, port: PortId): Verdict {
   return act(session, { type: 'disconnectCable', port }, (after) =>
     t('room:wiring.done.disconnected', { port: portText(after, port) }),
   );
 }
 
-/** Presses the power button of a device. */
 export function pressPower(session: Session, device: DeviceId): void {
   const name = session.frame().world.entities.device[device]?.name;
   if (name !== undefined) act(session, { type: 'pressPowerButton', device: name });
 }
 
-/** Holds a device's power button until its power goes. */
+/** Holds a device's power button to force it off. */
 export function holdPower(session: Session, device: DeviceId): void {
   const name = session.frame().world.entities.device[device]?.name;
   if (name !== undefined) act(session, { type: 'holdPowerButton', device: name });
 }
 
-/** Puts a new system disk into a server; its lamp goes on as before, so it is said. */
+/** Replaces a server's system disk and shows a confirmation, because the LED does not change. */
 export function replaceDisk(session: Session, node: string, device: string): void {
   act(session, { type: 'replaceSystemDisk', node }, () => t('room:wiring.done.diskReplaced', { device }));
 }
 
-/** The port at the other end of a port's cable. */
+/** Returns the port at the other end of the cable, or null if no cable is connected. */
 export function otherEnd(world: World, port: PortId): PortId | null {
   const cable = cableAt(world, port);
   if (cable === undefined) return null;

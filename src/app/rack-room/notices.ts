@@ -2,22 +2,22 @@ import type { World } from '#domain';
 import { announce, hush } from '../shell/announcements.ts';
 import { createStore } from '../store/external-store.ts';
 
-/** A short answer to what the trainee just did. */
+/** A short feedback message about the trainee's last action. */
 export interface Notice {
   readonly id: number;
   readonly kind: 'refused' | 'warning' | 'done';
   readonly text: string;
-  /** Whether what it says still holds; without it, it stays for its time. */
+  /** Hides the notice early when it returns false. If omitted, the notice stays until it times out. */
   readonly holds?: ((world: World) => boolean) | undefined;
 }
 
-/** The answer that is shown; null when there is none. */
+/** The notice being displayed, or null. */
 export const notice = createStore<Notice | null>(null);
 
 const SHOW_MS = 7000;
 let nextId = 1;
 
-/** Shows an answer for a while and reads it out. */
+/** Shows a notice for a few seconds and announces it to screen readers. */
 export function notify(kind: Notice['kind'], text: string, holds?: Notice['holds']): void {
   const shown: Notice = { id: nextId, kind, text, holds };
   nextId += 1;
@@ -28,7 +28,7 @@ export function notify(kind: Notice['kind'], text: string, holds?: Notice['holds
   }, SHOW_MS);
 }
 
-/** Takes away what an earlier run has left to be read. */
+/** Clears the notice and screen reader announcements left over from a run. */
 export function forgetNotices(): void {
   notice.set(null);
   hush();

@@ -7,8 +7,9 @@ import type { RackScene } from '#rack/scene';
 import type { Session } from '#session';
 
 /**
- * The name of every visible port, power button and dead disk beside it, for those who cannot read the print on the machines. Each label
- * stands exactly on what it names (`data-port`, `data-power`, `data-disk` hold its id) and lets the pointer through to the canvas.
+ * Overlays readable labels on the visible ports, power buttons and failed disks. Each label is anchored on
+ * its target, whose ID is in `data-port`, `data-power` or `data-disk`. Pointer events pass through to the
+ * canvas.
  */
 export function PortNames(props: {
   readonly scene: RackScene;
@@ -24,7 +25,7 @@ export function PortNames(props: {
     let request = 0;
     const place = () => {
       request = requestAnimationFrame(place);
-      // The room draws only when something moves: then the labels move too.
+      // The scene renders only when something changes, so reposition the labels only after a new frame.
       if (scene.framesDrawn() === drawn || layer.current === null) return;
       drawn = scene.framesDrawn();
       const origin = layer.current.getBoundingClientRect();

@@ -10,23 +10,23 @@ import { RoomTools } from './room-tools.tsx';
 import { type RoomNeeds, type RoomTrouble, useRoomScene } from './use-room-scene.ts';
 import './room.css';
 
-/** What other parts of the screen may ask of the room. */
+/** Lets other components control the rack room view. */
 export interface RoomHandle {
   showPort(port: PortId): void;
   flip(): void;
   fit(): void;
   side(): RackSide;
-  /** Its middle on the page; null when it cannot be seen from this side. */
+  /** Returns the target's center in page coordinates, or null if it is not visible from this side. */
   placeOf(place: RoomPlace): { readonly x: number; readonly y: number } | null;
 }
 
-/** The rack room: the canvas, and over it its tools as real buttons. Without WebGL it says so; the wiring list takes over. */
+/** The rack room canvas with its HTML toolbar. Without WebGL, shows a notice and calls `onUnavailable`. */
 export function RoomPane(
   props: {
     readonly session: Session;
-    /** Given the handle when the room stands, and null when it is gone. */
+    /** Called with the handle when the scene is ready, and with null when it is destroyed. */
     readonly onReady: (handle: RoomHandle | null) => void;
-    /** For looking back: no cable shelf. */
+    /** Hides the cable selector, as in the debrief. */
     readonly isReadOnly?: boolean;
     /** Opens the parts shelf. */
     readonly onParts?: () => void;
@@ -63,7 +63,7 @@ export function RoomPane(
     return () => latest.current.onReady(null);
   }, [scene, flip]);
 
-  // The card may come back, and with it the picture in its box.
+  // A lost WebGL context may be restored, so keep the canvas mounted in that case.
   if (trouble !== null && trouble !== 'lostContext') return <NoRoom trouble={trouble} />;
   return (
     <div className="room">
@@ -92,7 +92,10 @@ export function RoomPane(
   );
 }
 
-/** Why the room is not to be seen. To load the page again helps with all of it: some browsers never ask again for code that did not arrive. */
+/**
+ * Explains why the rack room is unavailable. Offers a reload because some browsers never retry a failed
+ * import.
+ */
 function NoRoom({ trouble }: { readonly trouble: RoomTrouble }) {
   const { t } = useTranslation(['app', 'room']);
   return (
@@ -105,7 +108,7 @@ function NoRoom({ trouble }: { readonly trouble: RoomTrouble }) {
   );
 }
 
-/** Asked of the level: what it holds, and what its shelf does. */
+/** Whether any installed device or shelf part in the level has a SCSI port. */
 function takesScsi({ level }: Session): boolean {
   const { devices, shelf } = level.setup;
   const ports = [...devices, ...(shelf?.devices ?? [])].flatMap((device) => device.ports);

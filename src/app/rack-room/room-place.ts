@@ -1,4 +1,4 @@
 import type { DeviceId, PortId } from '#domain';
 
-/** Something in the picture of the room: a socket, or the power button of a device. */
+/** A port or power button that can be located in the rack room. */
 export type RoomPlace = PortId | { readonly power: DeviceId };

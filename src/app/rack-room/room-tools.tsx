@@ -4,15 +4,15 @@ import type { RackSide, ShelfCable } from '#rack/model';
 
 const shelf: readonly ShelfCable[] = ['auto', 'lan', 'crossover', 'fc', 'scsi', 'power'];
 
-/** The buttons over the canvas: the cable shelf, which is the legend too, the side of the racks, and the zoom. */
+/** The rack room toolbar: cable selector, front/rear toggle and zoom controls. */
 export function RoomTools(props: {
   readonly side: RackSide;
   readonly hasShelf: boolean;
-  /** Whether there is or may come a socket for a SCSI cable. */
+  /** Whether the level has SCSI ports, either installed or on the parts shelf. */
   readonly hasScsi: boolean;
   readonly cable: ShelfCable;
   readonly hasNames: boolean;
-  /** What one can look at closely. */
+  /** The devices that the user can zoom to. */
   readonly devices: readonly { readonly id: DeviceId; readonly name: string }[];
   readonly onFlip: () => void;
   readonly onCable: (cable: ShelfCable) => void;
@@ -20,7 +20,7 @@ export function RoomTools(props: {
   readonly onZoom: (factor: number) => void;
   readonly onFit: () => void;
   readonly onLookAt: (device: DeviceId) => void;
-  /** Opens the parts shelf; absent where there is none. */
+  /** Opens the parts shelf. Undefined if the level has none. */
   readonly onParts?: (() => void) | undefined;
 }) {
   const { t } = useTranslation('room');
@@ -70,7 +70,7 @@ export function RoomTools(props: {
   );
 }
 
-/** It rides there and is done: after that the wheel or a finger may lead anywhere. */
+/** Zooms to a device. No selection is retained, because the user can pan away afterward. */
 function LookAt(props: {
   readonly devices: readonly { readonly id: DeviceId; readonly name: string }[];
   readonly onLookAt: (device: DeviceId) => void;
@@ -95,7 +95,7 @@ function LookAt(props: {
   );
 }
 
-/** The cables to choose from; their colours are the legend of the room. */
+/** Selects the cable type. The color swatches also serve as a legend. */
 function Shelf(props: {
   readonly cable: ShelfCable;
   readonly hasScsi: boolean;

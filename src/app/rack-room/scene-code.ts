@@ -1,9 +1,9 @@
-/** The room's code, which comes in a file of its own. */
+/** The lazily loaded rack scene module. */
 export type SceneCode = typeof import('#rack/scene');
 
 let arrived: SceneCode | null = null;
 
-/** Fetches the room's code; resolves at once when it is there, whereas another `import` would let the page be drawn first. */
+/** Loads the rack scene module. It is cached because a repeated `import()` would yield to a paint first. */
 export async function loadSceneCode(): Promise<SceneCode> {
   arrived ??= await import('#rack/scene');
   return arrived;

@@ -10,21 +10,21 @@ import { holdPower, plugIn, pressPower, replaceDisk, unplug } from './act.ts';
 import { notify } from './notices.ts';
 import { loadSceneCode, type SceneCode } from './scene-code.ts';
 
-/** What the room asks of the screen around it. */
+/** Callbacks from the rack room to the screen that contains it. */
 export interface RoomNeeds {
   readonly onOpenScreen: (node: string) => void;
   readonly onUnavailable: () => void;
 }
 
-/** Why there is no room: no WebGL, its code did not arrive, or the graphics card is away and may come back. */
+/** Why the scene is unavailable: no WebGL, a failed download, or a lost context that may be restored. */
 export type RoomTrouble = 'noWebgl' | 'noCode' | 'lostContext';
 
-/** Builds the room in an element and keeps it in step with the session; null until it stands, and while it has trouble. */
+/** Creates the rack scene and syncs it with the session. `scene` is null while loading or after an error. */
 export function useRoomScene(
   session: Session,
   needs: RoomNeeds,
 ): {
-  /** For the element that the room is to fill. */
+  /** Attach this ref to the element that the scene should fill. */
   readonly box: RefObject<HTMLDivElement | null>;
   readonly scene: RackScene | null;
   readonly trouble: RoomTrouble | null;
@@ -35,7 +35,7 @@ export function useRoomScene(
   const [scene, setScene] = useState<RackScene | null>(null);
   const [trouble, setTrouble] = useState<RoomTrouble | null>(null);
 
-  // Begun before the page is painted: an effect would wait for that, and the room with it.
+  // A layout effect starts loading before the first paint. A regular effect would delay the scene.
   useLayoutEffect(() => {
     const parent = box.current;
     if (parent === null) return;
@@ -53,7 +53,7 @@ export function useRoomScene(
       show(null, why);
     };
     const onIntent = (intent: RackIntent) => {
-      // A click on the wall takes the frame off the device that was looked at.
+      // Clicking the background clears the device highlight.
       if (intent.type === 'select' && intent.device === null) built?.focusDevice(null);
       carryOut(session, intent, latest.current.onOpenScreen);
     };
@@ -62,7 +62,7 @@ export function useRoomScene(
       built?.destroy();
       built = made;
       show(made, null);
-      // The bench reads this mark: the room is drawn and takes orders.
+      // The benchmark uses this mark as the time when the rack room becomes interactive.
       void made.screenshotReady().then(() => performance.mark('room-playable'));
     };
     const build = (code: SceneCode) => {
@@ -82,7 +82,7 @@ export function useRoomScene(
   return { box, scene, trouble };
 }
 
-/** Keeps the room in step with the session and with the language. */
+/** Updates the scene when the world or the language changes. */
 function useFollowing(scene: RackScene | null, session: Session): void {
   useEffect(() => {
     if (scene === null) return;
@@ -118,7 +118,7 @@ function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOption
   };
 }
 
-/** What the room shows while a cable is in the hand: whether the plug may go in, and why not or what to mind. */
+/** Converts a candidate port to a drop target for cable dragging, with any rejection reason or warning. */
 function withNote({ port, cableKind, verdict }: PlugTarget): LegalTarget {
   const reason = verdict.ok ? verdict.warnings[0] : verdict;
   const note = reason === undefined ? '' : describeReason(reason, translate);

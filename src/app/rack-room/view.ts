@@ -1,2 +1,2 @@
-/** What a narrow screen shows; on a wide one the pager is always there, and the others lie over the room. */
+/** The active view. On wide screens, the pager is always visible, and `wiring` and `kvm` are overlays. */
 export type View = 'room' | 'wiring' | 'kvm' | 'pager';

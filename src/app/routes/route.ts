@@ -1,31 +1,31 @@
-/** A screen of the game with what its address says. Every screen can be opened by a link. */
+/** A screen and its URL parameters. Every screen has its own URL. */
 export type Route =
   | { readonly screen: 'title' }
-  /** `unknown` holds the address that led nowhere, so that the course map can say so. */
+  /** `unknown` is an unrecognized URL fragment for the course map to report. */
   | { readonly screen: 'course'; readonly unknown: string | null }
   | { readonly screen: 'briefing'; readonly levelId: string }
-  /** Without a seed a running game goes on, or a new one draws its own seed. */
+  /** A null seed resumes the run in progress, or starts a new run with a random seed. */
   | { readonly screen: 'play'; readonly levelId: string; readonly seed: number | null }
   | { readonly screen: 'debrief'; readonly levelId: string }
-  /** Where an own level is written. */
+  /** The custom level editor. */
   | { readonly screen: 'editor'; readonly levelId: string }
   | { readonly screen: 'settings' }
-  /** What the player can, and what is due again. */
+  /** The player's skills and the reviews that are due. */
   | { readonly screen: 'skills' }
-  /** Questions; a path leads to an exam and what belongs to it. */
+  /** Practice questions. `path` selects a subpage, such as an exam. */
   | { readonly screen: 'practice'; readonly path?: readonly string[] }
-  /** The handbook, at one of its pages. */
+  /** A handbook page, or the table of contents if `page` is null. */
   | { readonly screen: 'handbook'; readonly page: string | null }
-  /** A state that a page tells of, to try things in; `back` is the address of that page. */
+  /** A sandbox for a handbook page or exam question. `back` is the URL to return to. */
   | { readonly screen: 'try'; readonly room: string; readonly back: string | null }
-  /** A trainee's place in a class; without a PIN it is asked for. Of an exam that is held there, a path leads to what belongs to it. */
+  /** The trainee's class page. Prompts for the PIN if it is null. `path` selects a page of a hosted exam. */
   | { readonly screen: 'class'; readonly pin: string | null; readonly path?: readonly string[] }
-  /** Whether a certificate is valid that this server has issued; without a code it is asked for. */
+  /** Verifies a certificate that this server issued. Prompts for the code if it is null. */
   | { readonly screen: 'certificate'; readonly code: string | null }
-  /** The trainer's desk, with the class that is open. */
+  /** The instructor dashboard, with an optional selected class. */
   | { readonly screen: 'trainer'; readonly classId: string | null; readonly view: TrainerView };
 
-/** What a trainer looks at in a class; a seat is named. */
+/** A page of the instructor dashboard. The object form selects a seat, and `isPast` opens its debrief. */
 export type TrainerView =
   | 'desks'
   | 'debrief'
@@ -33,13 +33,13 @@ export type TrainerView =
   | 'exam'
   | { readonly seat: string; readonly isPast?: true; readonly attempt?: number };
 
-/** Largest seed: seeds are unsigned 32-bit numbers. */
+/** Seeds are unsigned 32-bit integers. */
 export const MAX_SEED = 0xffff_ffff;
 
-/** Which own levels there are is known only when the browser's store has been read. */
+/** Custom level IDs are matched by pattern because routes are parsed before browser storage is read. */
 const ownLevel = /^own\.\d{2}-[a-z0-9-]+(?:\.(?:build|start|solve))?$/;
 
-/** Reads the part of the address after `#`. What nobody knows becomes the course map with a message, never an error. */
+/** Parses a URL fragment. An unrecognized fragment yields the course map with `unknown` set. */
 export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   const [path = '', query = ''] = hash.replace(/^#/, '').split('?', 2);
   const parts = path.split('/').filter((part) => part !== '');
@@ -67,7 +67,7 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   return seed === 'invalid' ? unknown : { screen: 'play', levelId, seed };
 }
 
-/** The address of a screen, ready for `href`. */
+/** Returns a route's URL fragment, including the `#`. */
 export function hrefOf(route: Route): string {
   switch (route.screen) {
     case 'title':
@@ -142,9 +142,9 @@ function trainerHref({ classId, view }: Extract<Route, { screen: 'trainer' }>): 
   return ['#/trainer', ...(classId === null ? [] : [classId]), ...(page === 'desks' ? [] : [page])].join('/');
 }
 
-/** Whether two addresses show the same screen of the same level or class: then focus and scroll stay where they are. */
+/** Whether two routes show the same page, in which case navigation preserves focus and scroll position. */
 export function sameScreen(a: Route, b: Route): boolean {
-  // An answer comes into the address of its question, and moves nothing.
+  // Answering a question updates the URL but must not move focus.
   const isAsked = (route: Route) =>
     route.screen === 'practice' && (route.path?.[0] ?? 'question') === 'question';
   if (isAsked(a) && isAsked(b)) return true;

@@ -6,12 +6,12 @@ const levelIds = levelIndex.map((level) => level.id);
 
 let shown = { hash: location.hash, route: parseRoute(location.hash, levelIds) };
 
-/** The screen that the address asks for; follows links and the back button. */
+/** Returns the current route and rerenders on navigation. */
 export function useRoute(): Route {
   return useSyncExternalStore(subscribe, currentRoute);
 }
 
-/** The screen that the address asks for now. */
+/** Returns the route for the current URL. The result is cached until the URL changes. */
 export function currentRoute(): Route {
   if (shown.hash !== location.hash) {
     shown = { hash: location.hash, route: parseRoute(location.hash, levelIds) };
@@ -19,7 +19,7 @@ export function currentRoute(): Route {
   return shown.route;
 }
 
-/** Goes to a screen. `replace` leaves no entry in the history: for redirects, and for a seed that was drawn. */
+/** Navigates to a route. Use `replace` for redirects, to avoid adding a history entry. */
 export function navigate(route: Route, how: 'push' | 'replace' = 'push'): void {
   const href = hrefOf(route);
   if (how === 'push') {

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 
-/** Opens a file of progress or a saved run. The checks are fetched only when a file was chosen. */
+/** Imports a progress file or a save. The import code loads only after a file is selected. */
 export function ImportButton({ className }: { readonly className: string }) {
   const { t } = useTranslation('app');
   const services = useServices();
@@ -40,7 +40,7 @@ export function ImportButton({ className }: { readonly className: string }) {
         aria-label={t('import.file')}
         onChange={(event) => {
           const file = event.target.files?.[0];
-          // The same file can be chosen again after a message.
+          // Reset the input so that selecting the same file again fires a change event.
           event.target.value = '';
           if (file !== undefined) void take(file);
         }}

@@ -6,7 +6,7 @@ import { downloadJson } from '../shell/download.ts';
 import { readRuns } from '../store/runs.ts';
 import { defaultSettings } from '../store/settings.ts';
 
-/** Hands the player one file with settings, progress, own levels and the newest run of each level. */
+/** Downloads one file with the settings, progress, custom levels and each level's latest run. */
 export async function exportEverything(services: Services): Promise<void> {
   const runs = await readRuns(services.keeper);
   const levels = await readOwnLevels(services);
@@ -14,7 +14,7 @@ export async function exportEverything(services: Services): Promise<void> {
   downloadJson('cluster-room-progress.json', file);
 }
 
-/** Forgets settings, progress, own levels and runs, also those that were set aside. */
+/** Deletes all settings, progress, custom levels and runs, including archived runs. */
 export async function forgetEverything(services: Services): Promise<void> {
   for (const key of await services.keeper.keys()) await services.keeper.remove(key);
   await services.settings.change(() => defaultSettings);

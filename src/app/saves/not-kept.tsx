@@ -4,7 +4,7 @@ import { ClosableNotice } from '../shell/closable-notice.tsx';
 import { useStore } from '../store/external-store.ts';
 import { exportEverything } from './keeping.ts';
 
-/** Says that the browser keeps nothing, and offers the way out: a file. Nothing as long as all is well. */
+/** Warns that browser storage is unavailable and offers to export the data. Hidden while storage works. */
 export function NotKept() {
   const { t } = useTranslation('app');
   const services = useServices();

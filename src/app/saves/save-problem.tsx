@@ -8,7 +8,7 @@ import { useServices } from '../services/services.ts';
 import { downloadJson } from '../shell/download.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 
-/** Says that a kept run cannot be opened, and offers to export it and to start anew. Overwrites nothing. */
+/** Explains why a save cannot be opened. Offers to export it, or to archive it and restart the level. */
 export function SaveProblem(props: {
   readonly levelId: string;
   readonly error: SaveError;

@@ -8,7 +8,7 @@ import { type OwnLevels, parseOwnLevels } from '../store/own-levels.ts';
 import { parseSettings, type Settings } from '../store/settings.ts';
 import { type Shared, share } from '../store/shared.ts';
 
-/** What every screen may use: made once, before the first render, and never replaced. */
+/** Application-wide stores, created once before the first render. `keeper` is the underlying storage. */
 export interface Services {
   readonly keeper: Keeper;
   readonly settings: Shared<Settings>;
@@ -16,7 +16,7 @@ export interface Services {
   readonly ownLevels: Shared<OwnLevels>;
 }
 
-/** Reads what is kept and begins to keep every change of it. */
+/** Opens browser storage and loads the settings, progress and custom level index from it. */
 export async function openServices(): Promise<Services> {
   const keeper = await (window.clusterRoomKeeper ?? openKeeper());
   const [settings, progress, ownLevels] = await Promise.all([
@@ -27,12 +27,12 @@ export async function openServices(): Promise<Services> {
   return { keeper, settings, progress, ownLevels };
 }
 
-/** The language that the settings mean. */
+/** Returns the selected language, or the best match for the browser's languages if none is selected. */
 export function languageIn(settings: Settings): LanguageId {
   return settings.language ?? negotiateLanguage(navigator.languages);
 }
 
-/** Brings theme, motion, text size and language of the page in line with the settings, now and at each change. */
+/** Applies the theme, motion, text size and language to the page, now and whenever they change. */
 export function followSettings(settings: Shared<Settings>): void {
   let language = languageIn(settings.get());
   const apply = () => {
@@ -50,17 +50,16 @@ export function followSettings(settings: Shared<Settings>): void {
 
 const ServicesContext = createContext<Services | null>(null);
 
-/** Hands the services to the screens. */
 export const ServicesProvider = ServicesContext.Provider;
 
-/** The services, in a component. */
+/** Returns the services. Throws outside a `ServicesProvider`. */
 export function useServices(): Services {
   const services = useContext(ServicesContext);
-  if (services === null) throw new Error('There is no ServicesProvider');
+  if (services === null) throw new Error('useServices must be called inside a ServicesProvider');
   return services;
 }
 
-/** The settings and the way to change some of them. */
+/** Returns the settings and a function that applies a partial update. */
 export function useSettings(): readonly [Settings, (change: Partial<Settings>) => void] {
   const { settings } = useServices();
   const value = useStore(settings);

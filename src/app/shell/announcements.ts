@@ -1,31 +1,31 @@
 import { createStore } from '../store/external-store.ts';
 
-/** One text for the screen reader. */
+/** A message for screen readers. */
 export interface Announcement {
   readonly id: number;
   readonly text: string;
 }
 
-/** Texts that wait to be read out, oldest first. */
+/** The queue of pending announcements, oldest first. */
 export const announcements = createStore<readonly Announcement[]>([]);
 
-/** More texts than this in one go are only counted. */
+/** Any further messages in a batch are reported only as a count. */
 const READ_AT_ONCE = 3;
 let nextId = 1;
 
-/** Has a text read out when the screen reader is free. Callers need not mind floods: the announcer sums them up. */
+/** Queues a screen reader message. `Announcer` summarizes bursts, so callers do not need to throttle. */
 export function announce(text: string): void {
   announcements.set([...announcements.get(), { id: nextId, text }]);
   nextId += 1;
 }
 
-/** Forgets what waits and what was said last: it is of no use where the trainee is now. */
+/** Discards pending announcements and empties the live region. */
 export function hush(): void {
   announcements.set([{ id: nextId, text: '' }]);
   nextId += 1;
 }
 
-/** What is read of texts that came together: each once, the first few in full, the others as a number. */
+/** Deduplicates a batch and returns its first few messages, plus the number omitted. */
 export function summarise(waiting: readonly Announcement[]): {
   readonly texts: readonly string[];
   readonly more: number;

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { announcements, summarise } from './announcements.ts';
 
-/** How long texts are gathered before they are read as one. */
+/** How long to collect messages before announcing them together. */
 const GATHER_MS = 700;
 
-/** The page's one polite live region. Many texts in short time become the first few and a count. */
+/** The shared ARIA live region. For a burst of messages, it announces the first few and a count. */
 export function Announcer() {
   const { t } = useTranslation('app');
   const [spoken, setSpoken] = useState('');

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 
-/** Something that the player should know, with one thing to do about it. It can be closed, and stays closed with its screen. */
+/** A dismissible notice with one action button. Once dismissed, it stays hidden until it is remounted. */
 export function ClosableNotice(props: {
   readonly isShown: boolean;
   readonly className: string;

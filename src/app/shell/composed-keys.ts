@@ -1,6 +1,6 @@
 /**
- * Keys that an input method uses while it puts a word together are its own: Enter takes the word, Escape drops it, arrows
- * choose. No part of the page hears of them, whatever it does with these keys. WebKit tells the last one by its code only.
+ * Blocks `keydown` handlers during IME composition, when the input method needs Enter, Escape and the arrow
+ * keys. WebKit does not set `isComposing` on the final key event, so this also checks for key code 229.
  */
 export function leaveKeysToInputMethods(): void {
   const ofInputMethod = 229;

@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import './dialog.css';
 
-/** A modal question. Escape and Cancel are the same; the safe answer has the focus. */
+/** A modal confirmation dialog. Cancel has the initial focus, and Escape also cancels. */
 export function ConfirmDialog(props: {
   readonly title: string;
   readonly body: string;
@@ -15,7 +15,7 @@ export function ConfirmDialog(props: {
     <ModalDialog title={props.title} onClose={props.onCancel}>
       <p className="app-text">{props.body}</p>
       <div className="app-row app-dialog-actions">
-        {/* biome-ignore lint/a11y/noAutofocus: a modal dialog has to take the focus, and this is its safe answer */}
+        {/* biome-ignore lint/a11y/noAutofocus: a modal dialog must take focus, and Cancel is safe */}
         <button type="button" className="app-button" autoFocus onClick={props.onCancel}>
           {t('shell.cancel')}
         </button>
@@ -27,12 +27,12 @@ export function ConfirmDialog(props: {
   );
 }
 
-/** The shell's modal dialog on the browser's own `dialog`: it traps the focus and gives it back. */
+/** A modal dialog built on the native `dialog` element. It traps focus and restores it on close. */
 export function ModalDialog(props: {
   readonly title: string;
   readonly children: ReactNode;
   readonly onClose: () => void;
-  /** A question, something wider, or nearly the whole window with a content that scrolls by itself. */
+  /** Defaults to a small dialog. `page` fills most of the window, and its content handles scrolling. */
   readonly size?: 'wide' | 'page';
 }) {
   const dialog = useRef<HTMLDialogElement>(null);

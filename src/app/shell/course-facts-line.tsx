@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
 
-/** How long a level takes, how hard it is and what it trains. */
+/** Shows a level's duration, difficulty and skills. */
 export function CourseFactsLine({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('app');
   const own = useStore(useServices().ownLevels)[levelId];

@@ -8,7 +8,7 @@ interface CrashProps {
   readonly onRebuild: () => void;
 }
 
-/** Says that a view broke, that nothing is lost, and offers to build it again. */
+/** Reports that a view crashed without losing data, and offers a retry. */
 export function CrashNotice(props: CrashProps) {
   const { t } = useTranslation('app');
   return (
@@ -27,7 +27,7 @@ export function CrashNotice(props: CrashProps) {
   );
 }
 
-/** The same for a whole screen. Its code may not have arrived: then only loading the page again helps. */
+/** A full-page crash notice. It also offers a reload, in case the screen's code failed to download. */
 export function CrashPage(props: CrashProps) {
   const { t } = useTranslation('app');
   return (

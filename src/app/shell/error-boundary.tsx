@@ -3,16 +3,16 @@ import { CrashBoundary } from '#ui';
 import { CrashNotice, CrashPage } from './crash-notice.tsx';
 
 interface Props {
-  /** What broke, as the message names it. */
+  /** The view's display name, used in the error message. */
   readonly name: string;
   readonly children: ReactNode;
   /** Whether the view is the whole screen. */
   readonly isPage?: boolean;
-  /** Told once for each crash, with the error. */
+  /** Called once per crash with the error. */
   readonly onCrash?: (problem: unknown) => void;
 }
 
-/** Says in the shell's words that a view has crashed, and draws it anew when asked to. */
+/** Catches rendering errors and shows a localized message with a retry button. */
 export function ErrorBoundary({ name, children, isPage, onCrash }: Props) {
   const Crash = isPage === true ? CrashPage : CrashNotice;
   return (

@@ -1,6 +1,6 @@
 import type { TFunction } from 'i18next';
 
-/** A shortcut's key as people read it. */
+/** Returns a shortcut key's display name. */
 export function keyText(key: string, t: TFunction<'app'>): string {
   return key === ' ' ? t('shell.spaceKey') : key.toUpperCase();
 }

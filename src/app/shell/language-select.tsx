@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { currentLanguage, type LanguageId, languages } from '#i18n';
 import { useSettings } from '../services/services.ts';
 
-/** Chooses the language of everything. Languages are named in their own words. */
+/** Selects the application language. Each language is listed by its native name. */
 export function LanguageSelect() {
   const { t } = useTranslation('common');
   const [, change] = useSettings();

@@ -11,21 +11,21 @@ export interface LevelTitle {
   readonly summary: string;
 }
 
-/** The same in a language; English, then the id, when that language has none. */
+/** Returns a level's localized title and summary. The title falls back to English, then to the level ID. */
 export function levelTexts(levelId: string, language: string, own: OwnLevels): LevelTitle {
   const entry = own[levelOfWorkshop(levelId)] ?? levelIndex.find((level) => level.id === levelId);
   const text = entry && textsFor<Partial<LevelTitle>>(entry.text, language);
   return { title: text?.title || writtenIdOf(levelOfWorkshop(levelId)), summary: text?.summary ?? '' };
 }
 
-/** What levels are called, in the language in use. */
+/** Returns a function that looks up a level's title and summary in the current language. */
 export function useLevelTexts(): (levelId: string) => LevelTitle {
   const { i18n } = useTranslation('app');
   const own = useStore(useServices().ownLevels);
   return (levelId) => levelTexts(levelId, i18n.language, own);
 }
 
-/** The level's name, in a component; empty without a level. */
+/** Returns the level's localized title, or an empty string if `levelId` is null. */
 export function useLevelTitle(levelId: string | null): string {
   const textsOf = useLevelTexts();
   return levelId === null ? '' : textsOf(levelId).title;

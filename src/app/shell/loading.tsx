@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 
-/** Shown while a screen's code is on its way. */
+/** A placeholder shown while a screen loads. */
 export function Loading() {
   const { t } = useTranslation('app');
   return (

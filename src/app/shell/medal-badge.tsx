@@ -4,7 +4,7 @@ import './medal-badge.css';
 
 const glyphs: Readonly<Record<Medal, string>> = { gold: '★', silver: '◆', bronze: '●', none: '○' };
 
-/** A medal by shape, colour and word. */
+/** Shows a medal with a distinct symbol, color and label. */
 export function MedalBadge({
   medal,
   size = 'small',

@@ -4,7 +4,7 @@ import { useStore } from '../store/external-store.ts';
 import { hasNewBuild, reloadPage } from '../updates/new-build.ts';
 import { ClosableNotice } from './closable-notice.tsx';
 
-/** Offers the new build that the server has, on whatever screen the player is. */
+/** Offers to reload the page when a new build is available. */
 export function NewBuildNotice() {
   const { t } = useTranslation('app');
   const { keeper } = useServices();

@@ -20,12 +20,12 @@ function nextAfter(progress: Progress, after: EndedRun | null): NextLevel | null
   if (after === null) return nextLevel(levelIndex, progress);
   const { levelId, report } = after;
   if (report.outcome === 'lost') return { id: levelId, why: { kind: 'lost' } };
-  // A run that was brought in as a file is in nobody's account, and was won all the same.
+  // An imported run is not recorded in the progress, but a win still counts for this recommendation.
   const isCounted = progressIn(progress, levelId).wins > 0;
   return nextLevel(levelIndex, isCounted ? progress : withRun(progress, levelId, report));
 }
 
-/** Leads to the one level that is recommended now, and says why. */
+/** Links to the recommended next level and explains the recommendation. */
 export function NextCard({ after = null }: { readonly after?: EndedRun | null }) {
   const { t } = useTranslation('app');
   const textsOf = useLevelTexts();

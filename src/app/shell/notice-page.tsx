@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import './notice-page.css';
 
-/** A page with nothing on it but a message and the ways on: what the game shows when it cannot show what was asked for. */
+/** A full-page message with action buttons, shown when the requested screen is unavailable. */
 export function NoticePage(props: {
   readonly tone: 'alarm' | 'warning' | 'neutral';
   readonly title: string;
@@ -20,7 +20,7 @@ export function NoticePage(props: {
   );
 }
 
-/** A server's front with one lamp lit in the tone of the message. */
+/** A decorative server front panel whose LED color matches the message's severity. */
 function RackUnit() {
   return (
     <svg className="notice-art" viewBox="0 0 320 44" width="320" height="44" aria-hidden="true">

@@ -2,7 +2,7 @@ import { generate } from 'lean-qr';
 import { toSvg } from 'lean-qr/extras/svg';
 import { useEffect, useRef } from 'react';
 
-/** A text as a code to scan; `label` says it to those who cannot. */
+/** Renders `text` as a QR code. `label` is its accessible name. */
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {

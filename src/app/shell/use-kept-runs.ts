@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useServices } from '../services/services.ts';
 import { type RunRecord, readRuns } from '../store/runs.ts';
 
-/** The kept runs, the newest first; null until they are read. */
+/** Returns the saved runs, newest first, or null while they are loading. */
 export function useKeptRuns(): readonly RunRecord[] | null {
   const { keeper } = useServices();
   const [runs, setRuns] = useState<readonly RunRecord[] | null>(null);

@@ -1,10 +1,13 @@
 import { useEffect, useState } from 'react';
 
-/** The result of a promise once it is there; a rejection is thrown into the error boundary. `begin` runs anew when a key changes. */
+/**
+ * Returns the result of `load`, or null while it is pending. Calls `load` again when `key` changes. A
+ * rejection is rethrown to the nearest error boundary.
+ */
 export function usePromise<T>(begin: () => Promise<T>, key: string): T | null {
   const [state, setState] = useState<{ readonly key: string; readonly value: T } | null>(null);
   const [problem, setProblem] = useState<{ readonly error: unknown } | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` names what `begin` does; its identity changes with each render
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the callback changes on every render; use `key`
   useEffect(() => {
     let isWanted = true;
     begin().then(

@@ -1,8 +1,8 @@
 let hasAsked = false;
 
 /**
- * Asks the browser not to clear the game's store when space runs short. For when there is something to lose: some
- * browsers ask the player, and the first visit is no time for questions.
+ * Asks the browser not to evict stored data when disk space is low. Some browsers prompt the user, so call
+ * this only after there is progress worth keeping.
  */
 export async function askToStay(): Promise<void> {
   if (hasAsked) return;
@@ -10,13 +10,13 @@ export async function askToStay(): Promise<void> {
   try {
     await navigator.storage.persist();
   } catch {
-    // Over plain `http:`, and in old browsers, there is nobody to ask.
+    // The Storage API is unavailable over plain HTTP and in older browsers.
   }
 }
 
 /**
- * Whether the browser clears the store after seven days of use without a visit, asked or not: Safari does, and every
- * browser on an iPhone, but not for a page on the Home Screen or in the Dock.
+ * Whether the browser deletes site data after seven days of use without a visit, even if persistence was
+ * requested. Safari and all iPhone browsers do, except for sites added to the Home Screen or Dock.
  */
 export function forgetsAfterAWeek(): boolean {
   return navigator.vendor.startsWith('Apple') && !matchMedia('(display-mode: standalone)').matches;

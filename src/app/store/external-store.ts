@@ -1,17 +1,17 @@
 import { useSyncExternalStore } from 'react';
 
-/** A value outside React that views follow: it survives a crash of any view. */
+/** An observable value. It lives outside React, so it survives a view crash. */
 export interface Followed<T> {
   get(): T;
   subscribe(listener: () => void): () => void;
 }
 
-/** The same for the one who sets it. */
+/** An observable value that can also be set. */
 export interface Store<T> extends Followed<T> {
   set(next: T): void;
 }
 
-/** Makes a store. Listeners run only when the value is another one. */
+/** Creates a store that notifies its listeners only when the value changes. */
 export function createStore<T>(initial: T): Store<T> {
   let value = initial;
   const listeners = new Set<() => void>();
@@ -29,7 +29,7 @@ export function createStore<T>(initial: T): Store<T> {
   };
 }
 
-/** The store's value, in a component. */
+/** Returns the store's value and rerenders when it changes. */
 export function useStore<T>(store: Followed<T>): T {
   return useSyncExternalStore(store.subscribe, store.get);
 }

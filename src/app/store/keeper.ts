@@ -2,53 +2,53 @@ import type { DBSchema, IDBPDatabase } from 'idb';
 import { openDB } from 'idb';
 import { createStore, type Followed, type Store } from './external-store.ts';
 
-/** What becomes of a kept value; nothing stands for `undefined`. */
+/** Computes a new value from the stored one. `undefined` represents a missing or deleted value. */
 type Step = (now: unknown) => unknown;
 
 /**
- * Where the game keeps things between visits: small JSON values by name. Nothing here fails: what the browser does not
- * take stays in memory, and is offered to it again with the next change.
+ * Persistent storage for small JSON values. Storage errors are never thrown: a failed write stays in memory
+ * and is retried with the next change.
  */
 export interface Keeper {
-  /** False while the browser refuses to read or to write: the game then lives until the tab closes. */
+  /** False while browser storage is failing. Unsaved data is then lost when the tab closes. */
   readonly isLasting: Followed<boolean>;
   /** Set if the store is one of several on this origin. Tabs share changes only within a scope. */
   readonly scope?: string;
   read(key: string): Promise<unknown>;
   write(key: string, value: unknown): Promise<void>;
-  /** Changes what is kept at that very moment, so that no other tab comes in between. Returns what is kept now. */
+  /** Updates a value atomically with respect to other tabs, and returns the new value. */
   update(key: string, step: Step): Promise<unknown>;
   remove(key: string): Promise<void>;
   keys(): Promise<readonly string[]>;
 }
 
-/** Name of the database in the browser. */
+/** The IndexedDB database name. */
 export const DATABASE_NAME = 'cluster-room';
 
 interface Schema extends DBSchema {
   kept: { key: string; value: unknown };
 }
 
-/** Steps from each version of the database to the next. Never changed once released; only added to. */
+/** One migration per database version. Append new migrations; never edit a released one. */
 const migrations: readonly ((database: IDBPDatabase<Schema>) => void)[] = [
   (database) => {
     database.createObjectStore('kept');
   },
 ];
 
-/** Some browsers neither open their store nor say that they will not. */
+/** In some browsers, opening IndexedDB hangs without reporting an error. */
 const PATIENCE_MS = 5000;
-/** What a connection says that was closed, by another tab or by the browser itself: a new one may work. */
+/** Errors that mean another tab or the browser closed the connection. Reconnecting may fix them. */
 const LOST_CONNECTION: readonly string[] = ['InvalidStateError', 'UnknownError'];
 
-/** Opens the browser's store, or one in memory when the browser refuses. */
+/** Opens the IndexedDB store, falling back to an in-memory store on an error or timeout. */
 export async function openKeeper(): Promise<Keeper> {
   const patience = new Promise<null>((resolve) => setTimeout(() => resolve(null), PATIENCE_MS));
   const database = await Promise.race([openDatabase(), patience]).catch(() => null);
   return database === null ? memoryKeeper() : new BrowserKeeper(database);
 }
 
-/** A store that forgets everything when the tab closes. */
+/** Creates an in-memory store, whose contents are lost when the tab closes. */
 export function memoryKeeper(): Keeper {
   return new BrowserKeeper(null);
 }
@@ -58,14 +58,14 @@ async function openDatabase(): Promise<IDBPDatabase<Schema>> {
     upgrade(database, oldVersion) {
       for (const migrate of migrations.slice(oldVersion)) migrate(database);
     },
-    // Another tab with a newer build wants to migrate: give way, the next access opens it anew.
+    // A newer build in another tab needs to migrate. Close now and reconnect on the next access.
     blocking(_current, _blocked, event) {
       (event.target as IDBDatabase).close();
     },
   });
 }
 
-/** A value that the browser has not taken, with the steps that are still to be made to what it has. */
+/** A value that could not be stored, with the updates that still need to be applied to the database. */
 interface Untaken {
   readonly value: unknown;
   readonly steps: readonly Step[];
@@ -74,7 +74,7 @@ interface Untaken {
 class BrowserKeeper implements Keeper {
   readonly isLasting: Store<boolean>;
   private readonly untaken = new Map<string, Untaken>();
-  /** What could not be read may be worth more than what would be written over it. */
+  /** Keys that could not be read. They may hold valuable data, so `write` does not overwrite them. */
   private readonly unread = new Set<string>();
   private database: IDBPDatabase<Schema> | null;
   private last: Promise<unknown> = Promise.resolve();
@@ -127,7 +127,7 @@ class BrowserKeeper implements Keeper {
     return [...all];
   }
 
-  /** One change after the other: no step may be made twice. */
+  /** Serializes changes so that no pending update is applied twice. */
   private inTurn<T>(work: () => Promise<T>): Promise<T> {
     const result = this.last.then(work);
     this.last = result.catch(() => {});
@@ -155,7 +155,7 @@ class BrowserKeeper implements Keeper {
     return value;
   }
 
-  /** The browser takes things again: the rest as well? */
+  /** Retries the pending writes after a write has succeeded. */
   private async offerAgain(): Promise<void> {
     for (const [key, { steps }] of [...this.untaken]) {
       if (this.unread.has(key)) continue;
@@ -169,7 +169,7 @@ class BrowserKeeper implements Keeper {
   }
 
   private async use<T>(work: (usable: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
-    if (this.database === null) throw new Error('The browser keeps nothing');
+    if (this.database === null) throw new Error('Browser storage is unavailable');
     try {
       return await work(this.database);
     } catch (problem) {
@@ -191,7 +191,7 @@ async function changeIn(
     await (after === undefined ? store.delete(key) : store.put(after, key));
     return after;
   };
-  // A full disk is told by the transaction alone.
+  // Only the transaction reports a full disk, so wait for it as well as the request.
   const [after] = await Promise.all([change(), done]);
   return after;
 }

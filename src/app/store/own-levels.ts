@@ -2,41 +2,40 @@ import type { Workshop } from '#authoring';
 import type { CourseFacts } from '#levels';
 import { isRecord } from './parse.ts';
 
-/** What the course map says of a level that the player has brought or made. */
+/** The metadata that the course map shows for a custom level. */
 export interface OwnLevel {
   readonly text: Readonly<Record<string, { readonly title: string; readonly summary: string }>>;
   readonly course: CourseFacts | null;
-  /** Whether it can be played; else there are mistakes in its files. */
+  /** Whether the level is playable. False if its files contain errors. */
   readonly isReady: boolean;
 }
 
-/** The player's own levels by id, as the store has them under `own-levels`. */
+/** Custom level metadata by ID, stored under the key `own-levels`. */
 export type OwnLevels = Readonly<Record<string, OwnLevel>>;
 
-/** No name of a built-in level has a point, so that none of them is ever hidden. */
+/** Built-in level IDs contain no period, so a prefixed ID never shadows one. */
 const PREFIX = 'own.';
 
-/** The id under which the browser knows a level that calls itself so in its `level.yaml`. */
+/** Adds the custom level prefix to the ID declared in `level.yaml`. */
 export const ownIdOf = (writtenId: string): string => PREFIX + writtenId;
 
-/** Whether an id is that of an own level. */
 export const isOwnId = (levelId: string): boolean => levelId.startsWith(PREFIX);
 
-/** The id that the level's own files have. */
+/** Removes the custom level prefix, if any, to get the ID declared in `level.yaml`. */
 export const writtenIdOf = (levelId: string): string =>
   isOwnId(levelId) ? levelId.slice(PREFIX.length) : levelId;
 
-/** The room of an own level in which the editor prepares it; its runs are kept like those of a level. */
+/** Returns the level ID for an authoring mode in the editor. Each mode's runs are saved under its own ID. */
 export const workshopIdOf = (levelId: string, workshop: Workshop): string => `${levelId}.${workshop}`;
 
-/** Which of these rooms an id means; null for a level. */
+/** Returns the authoring mode encoded in a level ID, or null for a regular level. */
 export const workshopOf = (levelId: string): Workshop | null =>
   (/\.(build|start|solve)$/.exec(levelId)?.[1] as Workshop | undefined) ?? null;
 
-/** The level to which such a room belongs; a level is its own. */
+/** Removes the authoring mode suffix from a level ID, if it has one. */
 export const levelOfWorkshop = (levelId: string): string => levelId.replace(/\.(?:build|start|solve)$/, '');
 
-/** Reads the list of any age or origin. */
+/** Parses an untrusted custom level index from any release, skipping invalid entries. */
 export function parseOwnLevels(value: unknown): OwnLevels {
   if (!isRecord(value)) return {};
   const levels = Object.entries(value).flatMap(([id, level]) =>

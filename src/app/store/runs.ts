@@ -1,34 +1,34 @@
 import type { Keeper } from './keeper.ts';
 import { isRecord } from './parse.ts';
 
-/** What is kept of the newest run of a level. The save is not trusted: it is checked when it is opened. */
+/** A stored run. `save` is untrusted and is validated when it is opened. */
 export interface RunRecord {
   readonly version: 1;
   readonly levelId: string;
   readonly save: unknown;
   readonly outcome: 'running' | 'won' | 'lost';
-  /** Hint stages that were shown, by objective. */
+  /** The number of hints revealed, by objective ID. */
   readonly hints: Readonly<Record<string, number>>;
-  /** Numbers of the commands that were given with the one before them. */
+  /** Sequence numbers of commands that are undone together with the preceding command. */
   readonly joined: readonly number[];
-  /** Wall-clock ms of the last write: decides which run `Continue` opens. */
+  /** The last write time in epoch milliseconds. Continue opens the most recently updated run. */
   readonly updatedAt: number;
 }
 
 const RUN = 'run:';
 const SET_ASIDE = 'set-aside:';
 
-/** The newest run of a level, if any. */
+/** Returns the level's latest run, or null if it has none. */
 export async function readRun(keeper: Keeper, levelId: string): Promise<RunRecord | null> {
   return parseRun(await keeper.read(RUN + levelId), levelId);
 }
 
-/** Keeps a run in place of the level's run before. */
+/** Stores a run, replacing the level's previous run. */
 export async function writeRun(keeper: Keeper, run: RunRecord): Promise<void> {
   await keeper.write(RUN + run.levelId, run);
 }
 
-/** All kept runs, the newest first. */
+/** Returns each level's latest run, newest first. */
 export async function readRuns(keeper: Keeper): Promise<readonly RunRecord[]> {
   const found: RunRecord[] = [];
   for (const key of await keeper.keys()) {
@@ -39,7 +39,7 @@ export async function readRuns(keeper: Keeper): Promise<readonly RunRecord[]> {
   return found.toSorted((a, b) => b.updatedAt - a.updatedAt);
 }
 
-/** Moves a run that cannot be opened out of the way without losing it. */
+/** Moves the level's run to the archive unchanged, even if it is corrupt. */
 export async function setAsideRun(keeper: Keeper, levelId: string): Promise<void> {
   const found = await keeper.read(RUN + levelId);
   if (found === undefined) return;
@@ -47,20 +47,20 @@ export async function setAsideRun(keeper: Keeper, levelId: string): Promise<void
   await keeper.remove(RUN + levelId);
 }
 
-/** Keeps a run among those that were put aside. */
+/** Adds a run directly to the archive. */
 export async function keepAside(keeper: Keeper, run: RunRecord): Promise<void> {
   await keeper.write(`${SET_ASIDE}${run.levelId}:${Date.now()}`, run);
 }
 
-/** A run that was put aside, under the name by which the store has it. */
+/** An archived run and its storage key. */
 export interface AsideRun {
   readonly key: string;
-  /** When it was put aside, in wall-clock ms. */
+  /** The time at which the run was archived, in epoch milliseconds. */
   readonly at: number;
   readonly run: RunRecord;
 }
 
-/** The runs that were put aside, of all levels, the newest first. */
+/** Returns the archived runs of all levels, newest first. */
 export async function readAsideRuns(keeper: Keeper): Promise<readonly AsideRun[]> {
   const found: AsideRun[] = [];
   for (const key of await keeper.keys()) {
@@ -72,26 +72,26 @@ export async function readAsideRuns(keeper: Keeper): Promise<readonly AsideRun[]
   return found.toSorted((a, b) => b.at - a.at);
 }
 
-/** Makes a run that was put aside the level's own again, in a place that is free. */
+/** Makes an archived run the level's current run. The caller must archive any existing run first. */
 export async function takeUpAgain(keeper: Keeper, { key, run }: AsideRun): Promise<void> {
   await writeRun(keeper, run);
   await keeper.remove(key);
 }
 
-/** The seed that a kept run says it has; null when it does not say. */
+/** Returns the seed recorded in the save, or null if it is missing. */
 export function seedOfRun(run: RunRecord): number | null {
   const seed = isRecord(run.save) ? run.save['seed'] : undefined;
   return typeof seed === 'number' ? seed : null;
 }
 
-/** Reads the hint stages of a kept run. */
+/** Parses a stored run's hint counts, dropping invalid entries. */
 export function parseHints(value: unknown): Readonly<Record<string, number>> {
   if (!isRecord(value)) return {};
   const stages = Object.entries(value).filter(([, stage]) => Number.isInteger(stage));
   return Object.fromEntries(stages) as Record<string, number>;
 }
 
-/** Runs of earlier releases do not say it. */
+/** Parses `RunRecord.joined`, which is absent in runs from earlier releases. */
 export function parseJoined(value: unknown): readonly number[] {
   return Array.isArray(value) ? value.filter(Number.isSafeInteger) : [];
 }
@@ -104,7 +104,7 @@ function parseRun(value: unknown, levelId: string): RunRecord | null {
   return {
     version: 1,
     levelId,
-    // A record that is no record is handed on as the save: opening it says what is wrong.
+    // Pass a malformed record through as the save, so that opening it reports the error.
     save: isRecord(value) ? record['save'] : value,
     outcome: outcome === 'won' || outcome === 'lost' ? outcome : 'running',
     hints: parseHints(record['hints']),
@@ -113,7 +113,7 @@ function parseRun(value: unknown, levelId: string): RunRecord | null {
   };
 }
 
-/** Deletes the run of a level and those that were put aside. */
+/** Deletes a level's current and archived runs. */
 export async function forgetRuns(keeper: Keeper, levelId: string): Promise<void> {
   await keeper.remove(RUN + levelId);
   for (const key of await keeper.keys())

@@ -2,15 +2,15 @@ import { type LanguageId, languages } from '#i18n';
 import { isRecord } from './parse.ts';
 import { defaultShortcuts, parseShortcuts, type Shortcuts } from './shortcuts.ts';
 
-/** How the shell looks; `system` follows the browser. */
+/** The color theme. `system` uses the browser's preference. */
 export type ThemeChoice = 'system' | 'dark' | 'light' | 'contrast';
-/** Whether things move; `system` follows the browser. */
+/** The animation setting. `system` uses the browser's preference. */
 export type MotionChoice = 'system' | 'reduced';
 
-/** What a player sets once and for all games. */
+/** User preferences that apply to all runs. */
 export interface Settings {
   readonly version: 1;
-  /** Null until the player chooses: then the browser's languages decide. */
+  /** Null if the player has not chosen a language, in which case the browser's preference applies. */
   readonly language: LanguageId | null;
   readonly theme: ThemeChoice;
   readonly motion: MotionChoice;
@@ -18,29 +18,26 @@ export interface Settings {
   readonly volume: number;
   readonly muted: boolean;
   readonly captions: boolean;
-  /** Per cent of the browser's own text size. */
+  /** A percentage of the browser's default text size. */
   readonly textSize: number;
-  /** Whether a failure brings a fast pace down to real time. */
+  /** Whether a failure automatically slows the simulation to normal speed. */
   readonly slowsDown: boolean;
-  /** Whether the coach helps; `level` leaves it to the level. */
+  /** Whether the coach is enabled. `level` uses each level's default. */
   readonly coach: 'level' | 'on' | 'off';
-  /** Whether names and addresses stay open beside the room. */
+  /** Whether the Names and addresses panel is expanded. */
   readonly planOpen: boolean;
-  /** Whether the manager of a shift keeps her questions to herself. */
+  /** Whether the manager's calls are hidden in on-call levels. */
   readonly managerMuted: boolean;
-  /** Single keys can be switched off: speech input and unsteady hands press them by mistake. */
+  /** Single-key shortcuts can be disabled because speech input or a hand tremor can trigger them. */
   readonly shortcutsOn: boolean;
   readonly shortcuts: Shortcuts;
 }
 
-/** The text sizes on offer, in per cent. */
+/** The available text sizes, as percentages. */
 export const textSizes = [90, 100, 115, 130, 150] as const;
-/** The themes on offer. */
 export const themeChoices = ['system', 'dark', 'light', 'contrast'] as const;
-/** The motion settings on offer. */
 export const motionChoices = ['system', 'reduced'] as const;
 
-/** What a new player gets. */
 export const defaultSettings: Settings = {
   version: 1,
   language: null,
@@ -58,7 +55,7 @@ export const defaultSettings: Settings = {
   shortcuts: defaultShortcuts,
 };
 
-/** Reads settings of any age or origin: what is missing or makes no sense gets its default. */
+/** Parses untrusted settings from any release, using defaults for missing or invalid values. */
 export function parseSettings(value: unknown): Settings {
   if (!isRecord(value)) return defaultSettings;
   const pick = <T>(key: keyof Settings, allowed: readonly T[], fallback: T): T =>

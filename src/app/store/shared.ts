@@ -1,16 +1,19 @@
 import { createStore, type Followed } from './external-store.ts';
 import type { Keeper } from './keeper.ts';
 
-/** A value that all tabs of the game have in common. */
+/** A persistent value that is synchronized across browser tabs. */
 export interface Shared<T> extends Followed<T> {
-  /** Shows the change at once, and makes it to what is kept at that moment: no tab undoes what another has done. A step is made more than once. */
+  /**
+   * Applies the update locally right away, then atomically to the stored value, so that other tabs' changes
+   * are not lost. `updater` runs more than once and must be pure.
+   */
   change(step: (now: T) => T): Promise<void>;
 }
 
 /**
- * Reads a kept value and follows what other tabs make of it.
+ * Loads a stored value and keeps it in sync with other tabs.
  *
- * @param parse reads a value of any age or origin
+ * @param parse Converts an untrusted value from any release.
  */
 export async function share<T>(
   keeper: Keeper,
@@ -21,7 +24,7 @@ export async function share<T>(
   const tabs = openChannel(`cluster-room:${keeper.scope ?? ''}${key}`);
   let underWay = 0;
   tabs?.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-    // What is kept after the own change holds that of the other tab as well.
+    // If a local update is pending, its result will already include the other tab's change.
     if (underWay === 0) shown.set(parse(data));
   });
   return {
@@ -32,7 +35,7 @@ export async function share<T>(
       shown.set(step(shown.get()));
       const kept = parse(await keeper.update(key, (now) => step(parse(now))));
       underWay -= 1;
-      // What only this tab has is complete on its screen, and of no use to the others.
+      // If storage failed, keep the local value and do not broadcast it.
       if (!keeper.isLasting.get()) return;
       if (underWay === 0) shown.set(kept);
       tabs?.postMessage(kept);
@@ -40,7 +43,7 @@ export async function share<T>(
   };
 }
 
-/** The way to the other tabs; null where the browser blocks it together with the store. */
+/** Opens a channel to the other tabs. Returns null if the browser blocks it along with storage. */
 export function openChannel(name: string): BroadcastChannel | null {
   try {
     return new BroadcastChannel(name);

@@ -1,6 +1,6 @@
 import { isRecord } from './parse.ts';
 
-/** What a single key can do in the room, in the order of the help page. */
+/** The actions that have a single-key shortcut, in the order in which the help dialog lists them. */
 export const shortcutActions = [
   'pause',
   'pace1',
@@ -15,12 +15,10 @@ export const shortcutActions = [
   'help',
 ] as const;
 
-/** One thing that a single key does. */
 export type ShortcutAction = (typeof shortcutActions)[number];
-/** The key of each action, as `KeyboardEvent.key` in lower case. */
+/** Maps each action to a lowercase `KeyboardEvent.key` value. */
 export type Shortcuts = Readonly<Record<ShortcutAction, string>>;
 
-/** The keys of a new player. */
 export const defaultShortcuts: Shortcuts = {
   pause: ' ',
   pace1: '1',
@@ -35,7 +33,7 @@ export const defaultShortcuts: Shortcuts = {
   help: '?',
 };
 
-/** Reads remapped keys; an action without a usable key gets its default. */
+/** Parses stored key bindings, using the default for any missing or invalid key. */
 export function parseShortcuts(value: unknown): Shortcuts {
   if (!isRecord(value)) return defaultShortcuts;
   const keys: Record<string, string> = { ...defaultShortcuts };
@@ -46,12 +44,12 @@ export function parseShortcuts(value: unknown): Shortcuts {
   return keys as Shortcuts;
 }
 
-/** Only keys that write one character can be chosen: Tab, Enter, Escape and arrows belong to the page. */
+/** Whether the key produces a single character. Tab, Enter, Escape and the arrow keys are reserved. */
 export function isShortcutKey(key: string): boolean {
   return [...key].length === 1;
 }
 
-/** Gives the action another key. Who had that key gets the one that became free, so that no two actions share one. */
+/** Binds an action to a key. If another action uses that key, the two actions swap keys. */
 export function remapShortcut(shortcuts: Shortcuts, action: ShortcutAction, pressed: string): Shortcuts {
   const key = pressed.toLowerCase();
   if (!isShortcutKey(key)) return shortcuts;
@@ -61,7 +59,7 @@ export function remapShortcut(shortcuts: Shortcuts, action: ShortcutAction, pres
   return next;
 }
 
-/** The action of a pressed key. */
+/** Returns the action bound to a key, if any. */
 export function actionOfKey(shortcuts: Shortcuts, pressed: string): ShortcutAction | undefined {
   const key = pressed.toLowerCase();
   return shortcutActions.find((action) => shortcuts[action] === key);

@@ -1,20 +1,20 @@
 import { createStore, type Followed } from '../store/external-store.ts';
 
-/** Whether the server has another build than the one that runs here, whose files may be gone. */
+/** Whether the server has a different build. If so, the running build's files may no longer exist. */
 export const hasNewBuild = createStore(false);
 
-/** What has to be written before the page may be loaded anew. */
+/** Callbacks that save pending data before the page reloads. */
 export const beforeReload = new Set<() => Promise<void>>();
 
-/** Somebody who goes to and fro between tabs needs no answer each time. */
+/** The minimum time between checks, so that frequent tab switching does not send a request each time. */
 const LOOK_EVERY_MS = 60_000;
 const PATIENCE_MS = 5000;
-/** A page that lacks files so soon after it was loaded will not get them by being loaded once more. */
+/** If files are missing this soon after loading, another reload will not help. */
 const JUST_LOADED_MS = 10_000;
 
 let isKept = () => false;
 
-/** Asks the server for its page and compares. */
+/** Fetches the page from the server and checks whether it still references the running entry script. */
 async function lookForNewBuild(): Promise<void> {
   const script = document.querySelector<HTMLScriptElement>('script[type=module][src]');
   const name = script?.src.split('/').at(-1);
@@ -25,14 +25,14 @@ async function lookForNewBuild(): Promise<void> {
       signal: AbortSignal.timeout(PATIENCE_MS),
     });
     const page = await response.text();
-    // Not every answer is the game: a network may put its own page before it.
+    // Make sure that the response is the game and not, for example, a captive portal.
     if (response.ok && page.includes('id="app"')) hasNewBuild.set(!page.includes(name));
   } catch {
-    // Without a line there is no news either.
+    // Ignore network errors; the check cannot run offline.
   }
 }
 
-/** Looks for a new build when the player comes back to the tab. */
+/** Checks for a new build when the tab becomes visible again. */
 export function watchForNewBuild(isLasting: Followed<boolean>): void {
   isKept = isLasting.get;
   let lookedAt = performance.now();
@@ -43,7 +43,9 @@ export function watchForNewBuild(isLasting: Followed<boolean>): void {
   });
 }
 
-/** What the page needs went with its build: true when it is being loaded anew for that, and nothing is lost by it. */
+/**
+ * Reloads after a failed download if a new build exists and no data would be lost. Returns whether it did.
+ */
 export async function reloadForWant(): Promise<boolean> {
   await lookForNewBuild();
   if (!hasNewBuild.get() || !isKept() || performance.now() < JUST_LOADED_MS) return false;
@@ -51,7 +53,7 @@ export async function reloadForWant(): Promise<boolean> {
   return true;
 }
 
-/** Loads the page anew at its address, with the run as it stands. */
+/** Saves the current run and reloads the page. */
 export async function reloadPage(): Promise<void> {
   await Promise.allSettled(Array.from(beforeReload, (write) => write()));
   location.reload();

@@ -1,13 +1,13 @@
-/** The files of the first screens and of the room come first. */
+/** Delay registration so that the first screens and the rack room download first. */
 const AFTER_MS = 5000;
 
 /**
- * Has the browser keep the game, so that from the next visit on it starts without a network. Browsers allow that over https
- * and on the machine itself; elsewhere nothing happens. New builds need no care: the page comes from the server whenever that
- * answers, and never changes while it is open.
+ * Registers the service worker that caches the game for offline use. This works only over HTTPS or on
+ * localhost. Updates need no special handling: the page is fetched from the server whenever it is reachable,
+ * and an open page is never replaced.
  */
 export function keepForOffline(): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
-  // What cannot be kept now is tried again at the next visit.
+  // A failed registration is retried on the next visit.
   setTimeout(() => navigator.serviceWorker.register('./offline-worker.js').catch(() => {}), AFTER_MS);
 }

@@ -8,7 +8,7 @@ import './drawing.css';
 
 const drawings: Readonly<Record<DrawingId, () => Shapes>> = { ...layouts, ...sequences };
 
-/** A picture, and under it the same in words. */
+/** A diagram with a caption that describes it. */
 export function Drawing({ id }: { readonly id: DrawingId }) {
   const { t } = useTranslation('handbook');
   const own = useId();
@@ -60,7 +60,7 @@ function Stroke({ line: { from, to, heads, tone }, head }: { readonly line: Line
   );
 }
 
-/** Half the height of a cylinder's lid. */
+/** The vertical radius of the ellipse at the top of a disk symbol. */
 const LID = 6;
 
 function Body({ thing }: { readonly thing: Thing }) {

@@ -33,7 +33,7 @@ function withOwnDisk(node: Thing): Shapes {
   return [wire(node, own), node, own];
 }
 
-/** The first node owns it. */
+/** Draws the nodes and a shared disk that the first node owns. */
 function withOneDisk(nodes: readonly Thing[], label: Label): Shapes {
   const shared = disk(150, 112, label);
   return [...nodes.map((node, index) => wire(node, shared, index === 0 ? 'good' : 'idle')), ...nodes, shared];
@@ -60,7 +60,7 @@ function maintains(node: Thing, x: number, evs: Label): Shapes {
   return handing(node, box(x, 116, [evs, 'maintained'], 'good'));
 }
 
-/** Drawings of what stands where, and who takes over from whom (T-1 to T-10, Q-1 to Q-4, B-1, E-76, X-4, X-5). */
+/** Diagrams of topologies and failover patterns (T-1 to T-10, Q-1 to Q-4, B-1, E-76, X-4, X-5). */
 export const layouts = {
   wiring: () => {
     const [users, a, b, shared] = [

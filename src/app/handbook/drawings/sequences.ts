@@ -1,6 +1,9 @@
 import { arrow, box, disk, type Label, note, type Shapes, type Tone } from './shapes.ts';
 
-/** The stages of the failover in the room `seconds`, each with the second at which it ends (W-6, Q-18; then [SIM]). */
+/**
+ * The failover stages in the `seconds` demo, with their end times in seconds (W-6, Q-18; later stages are
+ * [SIM]).
+ */
 export const failoverStages = [
   ['silence', 7],
   ['arbitration', 17],
@@ -26,7 +29,10 @@ const groups = [
 ] as const;
 const state = (x: number, y: number, label: Label, tone: Tone) => box(x, y, [label], tone, 118);
 
-/** Drawings of what follows from what (N-14 to N-21, R-10 to R-17, G-1 to G-5, E-8 to E-17). */
+/**
+ * Diagrams of state transitions, timing and dependencies (N-14 to N-21, R-10 to R-17, G-1 to G-5, E-8 to
+ * E-17).
+ */
 export const sequences = {
   nodeStates: () => {
     const [down, joining] = [state(62, 20, 'down', 'bad'), state(238, 20, 'joining', 'busy')];

@@ -1,15 +1,15 @@
 import type { Resources } from '#i18n';
 
-/** Every drawing is so wide: narrow enough to be read on a phone. */
+/** The width of every diagram, chosen to be readable on a phone. */
 export const DRAWING_WIDTH = 300;
 
-/** A word of the language, or a name that is the same in all. */
+/** A translation key, or a literal name that is not translated. */
 export type Label = keyof Resources['handbook']['label'] | { readonly name: string };
 
-/** How a thing is: shown by colour and by the kind of its outline. */
+/** A shape's status, shown by both its color and its outline style. */
 export type Tone = 'plain' | 'good' | 'bad' | 'busy' | 'idle';
 
-/** Something with words in it, placed by its middle. A `note` has no outline. */
+/** A shape that contains text and is positioned by its center. A `note` has no outline. */
 export interface Thing {
   readonly kind: 'box' | 'disk' | 'note';
   readonly x: number;
@@ -17,14 +17,14 @@ export interface Thing {
   readonly width: number;
   readonly height: number;
   readonly lines: readonly Label[];
-  /** Where words begin or end at `x` instead. */
+  /** Makes the text start or end at `x` instead of being centered on it. */
   readonly anchor?: 'start' | 'end';
   readonly tone: Tone;
 }
 
 type Point = readonly [x: number, y: number];
 
-/** What joins two things, or divides them. */
+/** A connector, arrow or divider. */
 export interface Line {
   readonly kind: 'line';
   readonly from: Point;
@@ -33,13 +33,12 @@ export interface Line {
   readonly tone: Tone;
 }
 
-/** Shapes, the last on top. */
+/** Shapes in paint order. */
 export type Shapes = readonly (Thing | Line)[];
 
-/** Distance between two lines of words. */
 export const LINE_HEIGHT = 16;
 
-/** A rectangle as high as its words need. */
+/** Creates a rectangle that is tall enough for its text. */
 export const box = (
   x: number,
   y: number,
@@ -48,25 +47,25 @@ export const box = (
   width = 88,
 ): Thing => ({ kind: 'box', x, y, width, height: 14 + lines.length * LINE_HEIGHT, lines, tone });
 
-/** A computer by its name, with a word on how it is. */
+/** Creates a box with a server name and an optional status label. */
 export const server = (x: number, y: number, name: string, tone: Tone = 'plain', word?: Label): Thing =>
   box(x, y, word === undefined ? [{ name }] : [{ name }, word], tone);
 
-/** A cylinder. */
+/** Creates a cylinder that represents a disk. */
 export const disk = (x: number, y: number, label: Label, tone: Tone = 'plain'): Thing => ({
   ...box(x, y, [label], tone, 84),
   kind: 'disk',
   height: 42,
 });
 
-/** Words by themselves. */
+/** Creates a text label with no outline. */
 export const note = (x: number, y: number, label: Label): Thing => ({
   ...box(x, y, [label]),
   kind: 'note',
   height: LINE_HEIGHT,
 });
 
-/** A connection from edge to edge. */
+/** Creates a line between the edges of two shapes. */
 export const wire = (from: Thing, to: Thing, tone: Tone = 'plain'): Line => ({
   kind: 'line',
   from: edge(from, to, 0),
@@ -75,7 +74,7 @@ export const wire = (from: Thing, to: Thing, tone: Tone = 'plain'): Line => ({
   tone,
 });
 
-/** An arrow that stops short of both things. */
+/** Creates an arrow between two shapes, with a small gap at each end. */
 export const arrow = (from: Thing, to: Thing, heads: 1 | 2 = 1): Line => ({
   kind: 'line',
   from: edge(from, to, 3),

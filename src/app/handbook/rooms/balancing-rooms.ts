@@ -7,7 +7,7 @@ const gets = (nlbHost: string, part: number, port = 443) => ({
   share: { atLeast: part, atMost: part },
 });
 
-/** Rooms about Network Load Balancing. */
+/** Demos of Network Load Balancing. */
 export const balancingRooms = {
   hosts: {
     given: { nodes: [], nlb: { hosts } },

@@ -3,7 +3,7 @@ import { dies, on, type PageRoom, pair, plainGroup, stays, until } from './page-
 
 const fails: readonly Step[] = [{ fail: 'R1' }, { wait: '30s' }];
 
-/** Rooms about groups and resources, and where they go. */
+/** Demos of groups, resources and failover. */
 export const groupRooms = {
   move: {
     given: pair,

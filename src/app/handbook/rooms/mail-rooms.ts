@@ -8,7 +8,7 @@ const apart = (name: string, owner: string) => ({
   antiAffinity: ['Exchange'],
 });
 
-/** Rooms about Exchange. */
+/** Demos of clustered Exchange. */
 export const mailRooms = {
   active: {
     given: bothActive,

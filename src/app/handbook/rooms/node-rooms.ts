@@ -5,7 +5,7 @@ const up = (node: string) => ({ node, state: 'Up' as const });
 const stopped = (node: string) => ({ node, service: 'Stopped' as const });
 const cut = (network: string): Step => ({ fault: { kind: 'cut', network, between: [['A'], ['B']] } });
 
-/** Rooms about nodes, their networks and disks, and the quorum. */
+/** Demos of nodes, networks, disks and quorum. */
 export const nodeRooms = {
   nodes: {
     given: { nodes: ['A', { name: 'B', state: 'paused' }, { name: 'C', state: 'serviceStopped' }] },

@@ -3,33 +3,33 @@ import type { GivenRoom, Step } from '#scenarios';
 type Expectation = NonNullable<Step['expect']>;
 type Given = GivenRoom['given'];
 
-/** A small room that shows what a page tells, in the words of behaviour cases. */
+/** A small simulation that demonstrates a handbook page, written in the test scenario format. */
 export interface PageRoom {
   readonly given: Given;
-  /** What has happened when the reader comes in. */
+  /** Setup steps that run before the demo opens. */
   readonly before?: readonly Step[];
-  /** What the text `state` says of it. */
+  /** Assertions that the initial state matches the demo's `state` text. */
   readonly holds: readonly Expectation[];
-  /** One for each line of the text `acts`: what a press does, and then what the line promises. */
+  /** One entry per line of the `acts` text: the steps that its button runs, and the expected results. */
   readonly acts: readonly (readonly Step[])[];
 }
 
-/** Lets time pass until it is so. */
+/** A step that advances time until the expectation is met, for at most `time`. */
 export const until = (expect: Expectation, time = '10m'): Step => ({ within: { time, expect } });
 
-/** Lets a minute pass in which it is so throughout. */
+/** A step that checks that the expectation stays true for one minute. */
 export const stays = (expect: Expectation): Step => ({ always: { for: '1m', expect } });
 
-/** A server loses its power. */
+/** A step that cuts the power to a node. */
 export const dies = (node: string): Step => ({ fault: { kind: 'power', node } });
 
-/** A group works on this node. */
+/** An expectation that the group is online on `owner`. */
 export const on = (owner: string, group = 'EVS1'): Expectation => ({ group, owner, state: 'Online' });
 
-/** Two nodes, with mail and quorum on the first. */
+/** A two-node cluster in which node A owns the Exchange Virtual Server and the quorum. */
 export const pair: Given = { nodes: ['A', 'B'], evs: [{ name: 'EVS1', owner: 'A' }] };
 
-/** Two nodes with mail on each. */
+/** A two-node cluster with an Exchange Virtual Server on each node. */
 export const bothActive: Given = {
   nodes: ['A', 'B'],
   evs: [
@@ -38,5 +38,5 @@ export const bothActive: Given = {
   ],
 };
 
-/** A group on the first node, with one program. */
+/** A group on node A with one application resource. */
 export const plainGroup = { name: 'G1', owner: 'A', resources: [{ name: 'R1' }] };

@@ -7,7 +7,7 @@ import { mailRooms } from './mail-rooms.ts';
 import { nodeRooms } from './node-rooms.ts';
 import type { PageRoom } from './page-room.ts';
 
-/** Every room of the handbook; its texts have the same name. */
+/** All handbook demos by ID. The ID is also the translation key. */
 export const pageRooms: Readonly<Record<RoomId, PageRoom>> = {
   ...groupRooms,
   ...nodeRooms,
@@ -15,7 +15,7 @@ export const pageRooms: Readonly<Record<RoomId, PageRoom>> = {
   ...balancingRooms,
 };
 
-/** Builds a room and lets its past happen. One that is not as its page tells is not entered. */
+/** Builds a demo and runs its setup steps. Returns an error if the initial state is not as described. */
 export function openPageRoom({ given, before = [], holds, acts }: PageRoom): Result<Lab, string> {
   const built = openRoom({ given, steps: before, deeds: {}, checks: acts.flat() });
   if (!built.ok) return built;
@@ -23,13 +23,13 @@ export function openPageRoom({ given, before = [], holds, acts }: PageRoom): Res
   return was === null ? built : err(was);
 }
 
-/** Does an act as far as it goes as written; what was otherwise, or null. */
+/** Runs steps until one fails. Returns a description of the failure, or null on success. */
 export function doAct(lab: Lab, act: readonly Step[]): string | null {
   const take = stepsIn(lab);
   for (const step of act) {
     const was = take(step);
     if (was !== null) return `${JSON.stringify(step)}: ${was}`;
-    // What is going to be refused is asked for all the same, so that the reader sees the answer.
+    // Submit the command despite the expected rejection, so that the reader sees the error message.
     if (step.refused !== undefined) take(step.refused.step);
   }
   return null;

@@ -1,10 +1,10 @@
-/** A piece of a line of the plan; what is typed into a console can be copied. */
+/** A segment of an address plan entry. Values that are typed into a console can be copied. */
 export interface PlanPart {
   readonly text: string;
   readonly canCopy: boolean;
 }
 
-/** What one types: addresses, folders, names in the directory, accounts and passwords, names of machines. */
+/** Matches IP addresses, paths, domain names, accounts, passwords and computer names. */
 const TYPED = [
   String.raw`\b\d{1,3}(?:\.\d{1,3}){3}\b`,
   String.raw`\b[A-Z]:\\(?:[\w.]+(?: Files)?\\)*[\w.]+`,
@@ -15,7 +15,7 @@ const TYPED = [
   String.raw`\b[A-Z]{5,}\b`,
 ].join('|');
 
-/** Cuts a line of the plan into words to read and words to copy; together they are the line. */
+/** Splits an address plan entry into plain and copyable segments without dropping any text. */
 export function planParts(value: string): readonly PlanPart[] {
   const typed = new RegExp(TYPED, 'g');
   const parts: PlanPart[] = [];

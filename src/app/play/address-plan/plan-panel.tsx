@@ -8,7 +8,7 @@ import { keyText } from '../../shell/key-text.ts';
 import { planParts } from './copy-parts.ts';
 import './plan.css';
 
-/** The names and addresses of the level, beside the consoles in which they are typed. Stays as it was left. */
+/** Shows the level's names and addresses beside the consoles. Remembers whether it is expanded. */
 export function PlanPanel({ level }: { readonly level: CompiledLevel }) {
   const { t, i18n } = useTranslation(['app', 'room']);
   const [settings, change] = useSettings();
@@ -42,7 +42,7 @@ export function PlanPanel({ level }: { readonly level: CompiledLevel }) {
           id={`${id}-list`}
           role="group"
           aria-labelledby={`${id}-title`}
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be in reach of the keyboard
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
           tabIndex={0}
         >
           <p className="plan-lead">{t('room:plan.lead')}</p>
@@ -84,7 +84,7 @@ function PlanValue({ value }: { readonly value: string }) {
   });
 }
 
-/** To the clipboard; where the browser keeps that shut, the text is selected, so that the keys of the system can copy it. */
+/** Copies text to the clipboard. If access is denied, selects the text so it can be copied manually. */
 async function copy(text: string, shown: HTMLElement, copied: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);

@@ -10,7 +10,7 @@ import { useWorld } from '../use-frame.ts';
 import { missingText, progressText } from './part-words.ts';
 import './goal.css';
 
-/** The objective that is worked on and its next step: in sight whatever else is open. */
+/** An always-visible bar that shows the current objective and its next step. */
 export function GoalStrip({ game }: { readonly game: Game }) {
   const { t, i18n } = useTranslation('room');
   const { director, session } = game;
@@ -65,7 +65,7 @@ function Current(props: {
   );
 }
 
-/** Reads out what has ticked itself; what was done before the room was entered is history. */
+/** Announces newly completed objectives and steps to screen readers. Skips those completed before mount. */
 function useTicksAnnounced(views: readonly ObjectiveView[], text: LevelText | null): void {
   const { t } = useTranslation('room');
   const known = useRef<ReadonlySet<string> | null>(null);

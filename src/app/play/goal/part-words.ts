@@ -1,22 +1,22 @@
 import type { Need, Progress } from '#domain';
 import type { Translate } from '#i18n';
 
-/** What a part of a need is called in sentences. */
+/** Returns the display name of one item that a requirement counts, such as a disk or node. */
 export function partName(need: Need, name: string, translate: Translate): string {
   return need.kind === 'volumesReady' ? translate('room:progress.disk', { name }) : name;
 }
 
-/** What is still missing of a need that is met in part; empty where a number says it all. */
+/** Lists the missing items of a partly met requirement. Returns an empty string if a count is enough. */
 export function missingText(need: Need, progress: Progress, translate: Translate): string {
   const { done, wanted, parts, isAwaited } = progress;
   if (isAwaited) return translate('room:progress.awaited', {});
   const missing = parts.filter(({ isThere }) => !isThere).map(({ name }) => partName(need, name, translate));
-  // Where any of them would do none is missing.
+  // If there are more candidates than required, no particular item is missing.
   if (done === 0 || done === wanted || missing.length === 0 || parts.length > wanted) return '';
   return translate('room:progress.missing', { parts: missing.join(', ') });
 }
 
-/** How far a need is met, in a few words; empty when there is nothing to count. */
+/** Summarizes progress toward a requirement. Returns an empty string if there is nothing to count. */
 export function progressText(need: Need, progress: Progress, translate: Translate): string {
   const { done, wanted, isAwaited } = progress;
   const missing = missingText(need, progress, translate);

@@ -4,7 +4,7 @@ import { translate } from '#i18n';
 import type { ObjectiveView } from '#session';
 import { partName, progressText } from './part-words.ts';
 
-/** The steps of an objective, or what it counts: both tick themselves. */
+/** A live checklist of an objective's steps or, if it has none, its required items. */
 export function Steps(props: {
   readonly view: ObjectiveView;
   readonly names: Readonly<Record<string, string>> | undefined;

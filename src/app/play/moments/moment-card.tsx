@@ -7,8 +7,8 @@ import './moments.css';
 const SHOWN_MS = 4500;
 
 /**
- * A picture with a line for the moments that deserve one. It is in nobody's way: it lets the pointer through and takes no
- * focus. What it says is read out by pager, objectives and result; sound and caption come with the event.
+ * Briefly shows an illustrated card when the trainee reaches a milestone. The card ignores the pointer and
+ * takes no focus. It is hidden from screen readers because other components announce the same event.
  */
 export function MomentCard({ session }: { readonly session: Session }) {
   const { t } = useTranslation(['app', 'room']);
@@ -43,7 +43,7 @@ function useMoment(session: Session): Moment | null {
       const won = events.some((event) => event.type === 'level.ended' && event.data.outcome === 'won');
       const next = momentIn(world, events);
       if (next !== null) show(next);
-      // The report costs a whole run: after the frame in which the level ends, and after the moment of that frame.
+      // Computing the report takes a full simulation. Defer it past this frame and any card just shown.
       if (won) {
         clearTimeout(timer);
         const medalAfterMs = next === null ? 50 : SHOWN_MS;

@@ -1,14 +1,14 @@
 import type { DomainEvent, Medal, World } from '#domain';
 import { happened, runEvents } from '#domain/selectors';
 
-/** Something that deserves a picture. */
+/** An achievement that is highlighted with a card. */
 export type Moment =
   | { readonly kind: 'firstMail'; readonly users: number; readonly evs: string }
-  /** A failure that the cluster has answered by itself. */
+  /** The cluster failed over from node `hit` to node `taker` without intervention. */
   | { readonly kind: 'held'; readonly hit: string; readonly taker: string }
   | { readonly kind: 'medal'; readonly medal: Medal };
 
-/** What of the newest events deserves one; the greatest when it is several. Medals come from the report and are not among them. */
+/** Returns the first milestone in the new events, or null. Medals come from the score report instead. */
 export function momentIn(world: World, newest: readonly DomainEvent[]): Moment | null {
   for (const event of newest) {
     if (event.type === 'objective.met') {
@@ -24,7 +24,7 @@ export function momentIn(world: World, newest: readonly DomainEvent[]): Moment |
 const isFirst = (world: World, { id }: DomainEvent): boolean =>
   runEvents(world.events).find(({ type }) => type === 'users.connected')?.id === id;
 
-/** The failover behind an objective that asks for one, unless somebody had to help. */
+/** Returns the failover that met a `faultSurvived` objective, or null if the trainee intervened. */
 function heldBy(world: World, objective: string): Moment | null {
   const predicate = world.goal.objectives.find(({ id }) => id === objective)?.predicate;
   if (predicate?.kind !== 'faultSurvived') return null;

@@ -14,11 +14,11 @@ interface ItemProps {
   readonly part: ShelfCard;
   readonly isChosen: boolean;
   readonly onChoose: () => void;
-  /** Says what has been done. */
+  /** Called with a confirmation message after the card is installed. */
   readonly onDone: (words: string) => void;
 }
 
-/** A kind of card on the shelf, and the slot into which one of it shall go. */
+/** A parts shelf entry for an expansion card, with a form for choosing its slot. */
 export function CardItem(props: ItemProps) {
   const { t } = useTranslation('room');
   const { part, isChosen, onChoose } = props;
@@ -36,7 +36,7 @@ export function CardItem(props: ItemProps) {
   );
 }
 
-/** Slots without a card, device by device. */
+/** Returns the empty slots of all devices. */
 function freeSlots(world: World): readonly { readonly device: Device; readonly slot: number }[] {
   return rows(world, 'device').flatMap((device) => {
     const taken = (device.cards ?? []).map(({ slot }) => slot);
@@ -69,7 +69,7 @@ function FitForm({ session, world, part, onDone }: ItemProps) {
       <select
         id={`${id}-slot`}
         className="app-select"
-        // biome-ignore lint/a11y/noAutofocus: it has just been unfolded by whoever sits here
+        // biome-ignore lint/a11y/noAutofocus: the user has just opened this form
         autoFocus
         value={keyOf(place)}
         onChange={(event) => setChosen(event.target.value)}

@@ -22,12 +22,12 @@ const sectionsOf = (world: World, device: Device) => ({
   remove: device.fromShelf === true,
 });
 
-/** Whether there is anything to set on a device, or to take out of it. */
+/** Whether the device has hardware settings or can be removed. */
 export function hasSettings(world: World, device: Device): boolean {
   return Object.values(sectionsOf(world, device)).includes(true);
 }
 
-/** What can be set on a device itself, without Windows: cards, SCSI, iSCSI ports, zones, who sees its disks. */
+/** Edits a device's hardware settings: cards, SCSI, iSCSI ports, zones and LUN masks. */
 export function DeviceDialog(props: {
   readonly session: Session;
   readonly world: World;

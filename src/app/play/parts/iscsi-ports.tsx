@@ -4,7 +4,7 @@ import { type IscsiPortal, portalsOf } from '#domain/selectors';
 import { portText } from '../../rack-room/port-text.ts';
 import type { SectionProps } from './section-props.ts';
 
-/** The addresses of the iSCSI ports of an array, at which initiators ask for its disks (T-18). */
+/** Edits the addresses of an array's iSCSI ports, to which initiators connect (T-18). */
 export function IscsiPorts(props: SectionProps) {
   const { t } = useTranslation('room');
   return (

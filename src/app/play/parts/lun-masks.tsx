@@ -4,7 +4,7 @@ import { blindReason, rows } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import type { SectionProps } from './section-props.ts';
 
-/** The disks of an array: to whom it shows each (T-17), and why a server does not see it. */
+/** Edits which servers each disk is presented to (T-17), and shows why a server cannot access a disk. */
 export function LunMasks(props: SectionProps) {
   const { t } = useTranslation('room');
   const disks = rows(props.world, 'disk').filter(({ array }) => array === props.device.id);

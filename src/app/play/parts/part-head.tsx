@@ -4,7 +4,7 @@ import type { Listing } from '#domain';
 import { ToneSign } from '#ui';
 import { PartPicture } from './part-picture.tsx';
 
-/** A part of the shelf: picture, name, what it has, whether clusters with it are supported, how many are left, and the button that unfolds the rest. */
+/** An expandable parts shelf entry with the part's picture, specifications, support status and stock. */
 export function PartHead(props: {
   readonly name: string;
   readonly facts: string;
@@ -20,7 +20,7 @@ export function PartHead(props: {
   const button = useRef<HTMLButtonElement>(null);
   const wasChosen = useRef(isChosen);
   useEffect(() => {
-    // What was unfolded had the focus, and is gone.
+    // The form had focus when it was collapsed, so return focus to the button.
     if (wasChosen.current && !isChosen && document.activeElement === document.body) button.current?.focus();
     wasChosen.current = isChosen;
   }, [isChosen]);

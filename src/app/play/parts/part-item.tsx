@@ -16,11 +16,11 @@ interface ItemProps {
   readonly part: ShelfDevice;
   readonly isChosen: boolean;
   readonly onChoose: () => void;
-  /** Says what has been done. */
+  /** Called with a confirmation message after the device is installed. */
   readonly onDone: (words: string) => void;
 }
 
-/** A kind of device on the shelf, and where one of it shall go. */
+/** A parts shelf entry for a device, with a form for choosing its name and rack position. */
 export function PartItem(props: ItemProps) {
   const { t } = useTranslation('room');
   const { part, isChosen, onChoose } = props;
@@ -51,7 +51,7 @@ const prefixes: Readonly<Record<ShelfDevice['deviceKind'], string>> = {
   ups: 'UPS-',
 };
 
-/** The first name of its kind that nothing in the room bears. */
+/** Returns the first unused default name for this kind of device, such as `NODE3`. */
 function freeName(world: World, { deviceKind }: ShelfDevice): string {
   let number = 1;
   while (deviceNamed(world, `${prefixes[deviceKind]}${number}`) !== undefined) number += 1;
@@ -80,7 +80,7 @@ function PlaceForm({ session, world, part, onDone }: ItemProps) {
       }}
     >
       <label htmlFor={`${id}-name`}>{t('parts.name')}</label>
-      {/* biome-ignore lint/a11y/noAutofocus: it has just been unfolded by whoever sits here */}
+      {/* biome-ignore lint/a11y/noAutofocus: the user has just opened this form */}
       <input id={`${id}-name`} autoFocus value={name} onChange={(event) => setName(event.target.value)} />
       <label htmlFor={`${id}-place`}>{t('parts.place')}</label>
       <select

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'react';
 
 /**
- * A part as it looks from behind. The drawing stands in a tree of its own, since all drawings use the same ids; as an image
- * it would need a `data:` address, which strict servers forbid.
+ * Shows a part's rear view. The SVG goes in a shadow root because all drawings use the same element IDs. An
+ * `<img>` would need a `data:` URL, which a strict Content Security Policy blocks.
  */
 export function PartPicture({ svg }: { readonly svg: string }) {
   const host = useRef<HTMLSpanElement>(null);

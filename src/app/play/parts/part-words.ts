@@ -4,7 +4,7 @@ import { formatNumber } from '#i18n';
 
 const shown: readonly PortKind[] = ['rj45', 'fc', 'scsi', 'inlet', 'outlet'];
 
-/** What a part has, in a line: its height, its sockets by kind, its slots, its disks, the Windows that is on it. */
+/** Summarizes a device's height, ports, slots, disks and Windows edition on one line. */
 export function partFacts(part: ShelfDevice, t: TFunction<'room'>): string {
   const { heightUnits, ports, slots, disksMb, deviceKind, edition } = part;
   const sockets = shown.flatMap((kind) => {

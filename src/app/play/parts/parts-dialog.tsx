@@ -8,7 +8,7 @@ import { CardItem } from './card-item.tsx';
 import { PartItem } from './part-item.tsx';
 import './parts.css';
 
-/** The parts shelf: what can be put into the racks and into the slots of servers, and what is to be minded about each. */
+/** The parts shelf, which lists the devices and cards that can be installed. */
 export function PartsDialog(props: {
   readonly session: Session;
   readonly world: World;
@@ -20,7 +20,7 @@ export function PartsDialog(props: {
   const { devices = [], cards = [] } = world.shelf ?? {};
   const choose = (part: string) => setChosen(part === chosen ? '' : part);
   const [said, setSaid] = useState('');
-  // The shelf stays open: few rooms want one part only.
+  // Keep the dialog open, because most levels need several parts.
   const done = (words: string) => {
     setChosen('');
     setSaid(words);
@@ -75,7 +75,7 @@ export function PartsDialog(props: {
   );
 }
 
-/** What the servers and the room still lack, in words. */
+/** Lists the required hardware that has not been installed yet. */
 function Missing({ world }: { readonly world: World }) {
   const { t } = useTranslation(['app', 'room']);
   const missing = missingParts(world);

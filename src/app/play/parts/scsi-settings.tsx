@@ -6,7 +6,7 @@ import type { SectionProps } from './section-props.ts';
 
 const ids = Array.from({ length: 16 }, (_, id) => id);
 
-/** ID and termination of every controller of a server, or of an array (T-15). */
+/** Edits the SCSI ID and termination of each controller in a server or array (T-15). */
 export function ScsiSettings(props: SectionProps) {
   const { t } = useTranslation('room');
   const settings = props.device.ports.flatMap((port) => scsiSetting(props.world, port) ?? []);

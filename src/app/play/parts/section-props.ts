@@ -1,7 +1,7 @@
 import type { Command, Device, World } from '#domain';
 import type { Session } from '#session';
 
-/** What a section of the device dialog needs: the device, and somebody who carries out what is set and says why not. */
+/** Shared by all sections of the device dialog. `onSet` submits a command and displays its result. */
 export interface SectionProps {
   readonly world: World;
   readonly device: Device;

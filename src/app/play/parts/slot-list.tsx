@@ -3,7 +3,7 @@ import { valueText } from '#content';
 import { translate } from '#i18n';
 import type { SectionProps } from './section-props.ts';
 
-/** The slots of a server with what is in them. */
+/** Lists a server's expansion slots and the cards installed in them. */
 export function SlotList({ device, onSet }: SectionProps) {
   const { t } = useTranslation('room');
   const slots = Array.from({ length: device.slots ?? 0 }, (_, index) => index + 1);

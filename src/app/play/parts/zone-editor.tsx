@@ -8,7 +8,7 @@ import type { SectionProps } from './section-props.ts';
 
 const ownName = (port: PortId): string => port.slice(port.indexOf('/') + 1);
 
-/** The zones of a Fibre Channel switch, as a table of its ports (T-17). Nothing holds before it is activated. */
+/** Edits a Fibre Channel switch's zones (T-17). Changes take effect only when they are activated. */
 export function ZoneEditor({ world, device, onSet }: SectionProps) {
   const { t } = useTranslation('room');
   const [zones, setZones] = useState<readonly Zone[]>(device.zones ?? []);
@@ -24,7 +24,7 @@ export function ZoneEditor({ world, device, onSet }: SectionProps) {
       <p>{t(zones.length === 0 ? 'parts.zonesOpen' : 'parts.zonesLead')}</p>
       {zones.map((zone, index) => (
         <ZoneSet
-          // biome-ignore lint/suspicious/noArrayIndexKey: zones have no other identity, their names are being typed
+          // biome-ignore lint/suspicious/noArrayIndexKey: zones have no ID, and their names are editable
           key={index}
           world={world}
           device={device}
@@ -52,7 +52,7 @@ export function ZoneEditor({ world, device, onSet }: SectionProps) {
   );
 }
 
-/** One zone: its name, and its ports with what is plugged into them. */
+/** Edits one zone's name and member ports. */
 function ZoneSet(props: {
   readonly world: World;
   readonly device: Device;

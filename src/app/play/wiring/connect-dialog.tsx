@@ -8,7 +8,7 @@ import { plugIn } from '../../rack-room/act.ts';
 import { portText } from '../../rack-room/port-text.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 
-/** Asks where a cable from this port shall go: a list box of the ports that it fits into. */
+/** Lets the user connect a cable from `port` to one of the compatible ports. */
 export function ConnectDialog(props: {
   readonly session: Session;
   readonly world: World;

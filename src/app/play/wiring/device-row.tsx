@@ -6,7 +6,7 @@ import { act, pressPower, replaceDisk } from '../../rack-room/act.ts';
 import { hasSettings } from '../parts/device-dialog.tsx';
 import { HoldButton } from './hold-button.tsx';
 
-/** The head of a device in the wiring list: what it is, how it stands, its power button and screen. */
+/** A device's header row in the wiring list, with its type, status and buttons. */
 export function DeviceRow(props: {
   readonly session: Session;
   readonly world: World;
@@ -54,7 +54,9 @@ export function DeviceRow(props: {
   );
 }
 
-/** A small button in a cell of the list, reached by the arrow keys; `label` says of which device it is. */
+/**
+ * A grid button that is reached with the arrow keys. `label` is its accessible name, including the device.
+ */
 function CellButton(props: { readonly label: string; readonly text: string; readonly onPress: () => void }) {
   return (
     <button
@@ -71,7 +73,7 @@ function CellButton(props: { readonly label: string; readonly text: string; read
   );
 }
 
-/** What only a server has: a button to hold, a screen, a disk that may be dead. */
+/** Server-only buttons: hold the power button, replace a failed system disk, and open the screen. */
 function ComputerButtons(props: {
   readonly session: Session;
   readonly device: string;
@@ -95,7 +97,7 @@ function ComputerButtons(props: {
   );
 }
 
-/** Opens what can be set on the device itself. */
+/** Opens the device's hardware settings. */
 function SettingsButton(props: { readonly name: string; readonly onPress: () => void }) {
   const { t } = useTranslation('room');
   return (
@@ -107,7 +109,7 @@ function SettingsButton(props: { readonly name: string; readonly onPress: () => 
   );
 }
 
-/** A new system disk for a server whose own is dead. */
+/** Replaces a server's failed system disk. */
 function DiskButton({
   session,
   node,
@@ -127,7 +129,7 @@ function DiskButton({
   );
 }
 
-/** Asked of the engine: which devices have a button is its knowledge. */
+/** Queries the engine to find out whether the device has a power button. */
 function hasButton(session: Session, device: Device): boolean {
   const verdict = session.query({ type: 'pressPowerButton', device: device.name });
   return verdict.ok || verdict.reason !== 'device.noButton';

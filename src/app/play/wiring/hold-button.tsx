@@ -7,8 +7,8 @@ const SECOND_MS = 1000;
 const ALL_SECONDS = HOLD_MS / SECOND_MS;
 
 /**
- * Holds a power button for the trainee: one press lays the finger on it, another before the time is up takes it away. So nobody has to
- * keep a key down.
+ * Simulates holding a power button without requiring a long key press. One press starts a countdown, and a
+ * second press cancels it.
  */
 export function HoldButton(props: { readonly device: string; readonly onHeld: () => void }) {
   const { t } = useTranslation('room');

@@ -5,7 +5,7 @@ import type { Session } from '#session';
 import { otherEnd, unplug } from '../../rack-room/act.ts';
 import { connectionName, lineWords, portText } from '../../rack-room/port-text.ts';
 
-/** A port in the wiring list: where its cable goes, whether it has a link, and what can be done. */
+/** A port's row in the wiring list, with its cable destination, link state and actions. */
 export function PortRow(props: {
   readonly session: Session;
   readonly world: World;

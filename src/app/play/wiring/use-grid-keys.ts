@@ -16,8 +16,8 @@ const moves: Readonly<Record<string, Move>> = {
 };
 
 /**
- * Arrow keys in a grid whose cells carry `data-cell`: one cell is in the tab order, the arrows go to the others.
- * The tab index is set here and not by React, since only the grid knows which cell was left last.
+ * Adds arrow key navigation with a roving tab index to a grid's `data-cell` elements. The tab index is set
+ * directly in the DOM because the last focused cell is not part of React state.
  */
 export function useGridKeys(): RefObject<HTMLTableElement | null> {
   const grid = useRef<HTMLTableElement>(null);
@@ -50,7 +50,7 @@ export function useGridKeys(): RefObject<HTMLTableElement | null> {
     const element = grid.current;
     if (element === null) return;
     const left = last.current;
-    // A button that has done its work is gone, and the focus with it: the next place is in the same row.
+    // If the focused button was removed, move focus to the first cell in its row.
     if (left !== null && !left.cell.isConnected && document.activeElement === document.body)
       cellsOf(left.row)[0]?.focus();
     if (element.querySelector(`${CELL}[tabindex="0"]`) !== null) return;
@@ -73,7 +73,7 @@ function besideIn(from: HTMLElement, step: number): HTMLElement | undefined {
   return cells[cells.indexOf(from) + step];
 }
 
-/** The cell some rows further that lies under the same place. */
+/** Returns the cell `step` rows away in the same column, clamped to the grid. */
 function inRow(grid: HTMLElement, from: HTMLElement, step: number): HTMLElement | undefined {
   const all = [...grid.querySelectorAll('tbody tr')];
   const row = rowOf(from);

@@ -10,12 +10,12 @@ import { PortRow } from './port-row.tsx';
 import { useGridKeys } from './use-grid-keys.ts';
 import './wiring.css';
 
-/** The room as a grid of devices and ports: everything that can be done in the room, by keyboard and screen reader. */
+/** A grid of devices and ports that makes every rack room action available by keyboard and screen reader. */
 export function WiringList(props: {
   readonly session: Session;
   readonly world: World;
   readonly onOpenScreen: (node: string) => void;
-  /** Absent where there is no picture of the room to show a port in. */
+  /** Undefined when the rack room cannot be rendered. */
   readonly onShowPort?: ((port: PortId) => void) | undefined;
   /** Opens the parts shelf. */
   readonly onParts: () => void;
@@ -32,7 +32,7 @@ export function WiringList(props: {
       <Header hasShelf={world.shelf !== undefined} onParts={props.onParts} onClose={props.onClose} />
       <p className="wiring-lead">{t('room:wiring.lead')}</p>
       <div className="wiring-scroll">
-        {/* biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table that is worked with is a grid */}
+        {/* biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: this table is interactive */}
         <table role="grid" aria-label={t('room:wiring.grid')} className="wiring-grid" ref={grid}>
           <thead>
             <tr>

@@ -6,7 +6,7 @@ import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { useFocusOn } from '../use-focus-on.ts';
 import { WiringList } from './wiring-list.tsx';
 
-/** The wiring list over the room. It takes the focus; Escape closes it and gives the focus back. */
+/** Shows the wiring list as an overlay and focuses it. Escape closes it and restores focus. */
 export function WiringPanel(props: {
   readonly session: Session;
   readonly world: World;
@@ -19,7 +19,7 @@ export function WiringPanel(props: {
   const panel = useRef<HTMLDivElement>(null);
   useFocusOn(panel, true, '[data-cell][tabindex="0"]');
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: Escape closes from wherever inside the focus is
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape from any focused descendant
     <div
       ref={panel}
       className="wiring-panel"

@@ -7,7 +7,7 @@ import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { downloadJson } from '../../shell/download.ts';
 import { type AsideRun, seedOfRun, takeUpAgain } from '../../store/runs.ts';
 
-/** The runs of a level that were put aside: given up, replaced by another, or not to be opened at the time. */
+/** Lists a level's archived runs, which were abandoned, were replaced, or could not be opened. */
 export function AsideRuns({
   runs,
   onChange,
@@ -64,7 +64,7 @@ function AsideItem(props: {
   const { key, run } = props.aside;
   const { levelId } = run;
   const open = async () => {
-    // The level's run of now changes places with this one.
+    // Swap the level's current run with the archived one.
     const { putAside } = await import('../../game/enter-game.ts');
     await putAside(services, levelId);
     await takeUpAgain(services.keeper, props.aside);

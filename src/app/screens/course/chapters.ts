@@ -2,12 +2,12 @@ import { chapters } from 'virtual:levels';
 import type { ChapterId } from '#levels';
 import { writtenIdOf } from '../../store/own-levels.ts';
 
-/** The number by which a level is known: the digits with which its id begins. */
+/** Returns the number at the start of a level's ID. */
 export function levelNumber(levelId: string): number {
   return Number.parseInt(writtenIdOf(levelId), 10);
 }
 
-/** The chapters with their levels; one without a level is there all the same, so that its row stays free. */
+/** Groups levels by chapter. Empty chapters are included so that they keep their row in the floor plan. */
 export function inChapters<Level extends { readonly chapter: ChapterId }>(
   levels: readonly Level[],
 ): readonly { readonly id: ChapterId; readonly levels: readonly Level[] }[] {

@@ -19,7 +19,7 @@ import { OwnLevelsSection } from './own-levels-section.tsx';
 import { useAsideRuns } from './use-aside-runs.ts';
 import './course.css';
 
-/** A level as the course shows it. */
+/** A level with its saved runs and progress. `aside` holds the archived runs. */
 interface CourseLevel {
   readonly id: string;
   readonly chapter: ChapterId;
@@ -29,7 +29,7 @@ interface CourseLevel {
   readonly state: PlanState;
 }
 
-/** The course as the floor plan of a data centre: a chapter is a row of racks, a level is a rack of it. */
+/** The course map: a level list and a floor plan with one row per chapter and one rack per level. */
 export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
   const { t } = useTranslation('app');
   const textsOf = useLevelTexts();
@@ -100,7 +100,7 @@ export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
   );
 }
 
-/** The ways to the rows, for screens on which the plan comes last. */
+/** Chapter links for narrow screens, where the floor plan is at the bottom of the page. */
 function Contents(props: {
   readonly chapters: readonly { readonly id: ChapterId; readonly levels: readonly CourseLevel[] }[];
 }) {
@@ -131,14 +131,14 @@ const titleOf = (chapter: ChapterId): string => `chapter-${chapter}`;
 const masteredOf = (levels: readonly CourseLevel[]): number =>
   levels.filter(({ state }) => state === 'mastered').length;
 
-/** The address after the hash is the route, so a heading is gone to by hand. */
+/** Scrolls to a heading. Anchor links cannot be used because the URL fragment holds the route. */
 function goTo(headingId: string): void {
   const heading = document.getElementById(headingId);
   heading?.scrollIntoView({ block: 'start' });
   heading?.focus({ preventScroll: true });
 }
 
-/** A row of racks: its name, how much of it is won, and its levels. */
+/** A chapter's heading, completion count and level cards. */
 function Chapter({
   id,
   levels,
@@ -172,7 +172,7 @@ function Chapter({
   );
 }
 
-/** What there is besides levels; below all of those nobody would find it. */
+/** Links to the practice, skills and handbook pages. They go above the long level list to be easy to find. */
 function WaysToLearn() {
   const { t } = useTranslation('app');
   return (
@@ -190,7 +190,7 @@ function WaysToLearn() {
   );
 }
 
-/** The ways to the other pages, and the import of a file. */
+/** Links to the title and settings screens, plus the import button. */
 function Pages() {
   const { t } = useTranslation('app');
   return (

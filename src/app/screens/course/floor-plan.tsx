@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 
-/** A level as a rack of the plan. */
+/** A level, drawn as a rack in the floor plan. */
 export interface PlanRack {
   readonly id: string;
   readonly number: number;
@@ -9,7 +9,7 @@ export interface PlanRack {
   readonly state: PlanState;
 }
 
-/** Whether a level is won, waits to be played, or is being played. */
+/** Whether a level is completed, in progress, or neither. */
 export type PlanState = 'mastered' | 'running' | 'open';
 
 const RACKS_A_ROW = 10;
@@ -17,14 +17,14 @@ const RACK = { width: 52, height: 76, gap: 6 };
 const ROW_TOP = [84, 216, 348, 480, 612, 744] as const;
 const FIRST_X = 118;
 const ROW_WIDTH = RACKS_A_ROW * (RACK.width + RACK.gap) - RACK.gap;
-/** Cold aisles: the fronts of two rows face each other there. */
+/** The cold aisles between pairs of facing rows. */
 const AISLES = [
   { y: 160, height: 56 },
   { y: 424, height: 56 },
   { y: 688, height: 56 },
 ] as const;
 
-/** The data centre from above, a row for each chapter. A rack is a way to its level; places without a level stay empty outlines. */
+/** A top-down data center with one row per chapter. Racks link to levels; unused positions are outlines. */
 export function FloorPlan({ rows }: { readonly rows: readonly (readonly PlanRack[])[] }) {
   const { t } = useTranslation('app');
   const places = Array.from(
@@ -37,7 +37,7 @@ export function FloorPlan({ rows }: { readonly rows: readonly (readonly PlanRack
         <Room />
         {places.map((rack, place) => rack?.state === 'mastered' && <Light key={rack.id} place={place} />)}
         {places.map((rack, place) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a place is its number
+          // biome-ignore lint/suspicious/noArrayIndexKey: rack positions are fixed
           <Place key={place} place={place} rack={rack} />
         ))}
       </svg>
@@ -53,13 +53,13 @@ export function FloorPlan({ rows }: { readonly rows: readonly (readonly PlanRack
   );
 }
 
-/** The upper left corner of a place. */
+/** Returns the top-left corner of a rack position. */
 function cornerOf(place: number): { readonly x: number; readonly y: number } {
   const x = FIRST_X + (place % RACKS_A_ROW) * (RACK.width + RACK.gap);
   return { x, y: ROW_TOP[Math.floor(place / RACKS_A_ROW)] ?? 0 };
 }
 
-/** The light of a won level; it lies below all racks and belongs to no link, since it reaches over to the neighbours. */
+/** A completed level's glow. It overlaps neighboring racks, so it is drawn beneath them, outside the link. */
 function Light({ place }: { readonly place: number }) {
   const { x, y } = cornerOf(place);
   return <circle cx={x + RACK.width / 2} cy={y + RACK.height / 2} r="92" fill="url(#plan-light)" />;
@@ -88,7 +88,7 @@ function Place({ place, rack }: { readonly place: number; readonly rack: PlanRac
   );
 }
 
-/** Walls, floor, air and cable trays. */
+/** Draws the walls, floor, cooling units and cable trays. */
 function Room() {
   return (
     <g>

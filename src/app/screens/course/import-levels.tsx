@@ -7,14 +7,14 @@ import { useServices } from '../../services/services.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { useLevelTexts } from '../../shell/level-title.ts';
 
-/** What the last choice has led to. */
+/** The state of the current import. */
 type State =
   | { readonly kind: 'idle' | 'reading' }
   | { readonly kind: 'done'; readonly found: LevelImport }
-  /** Some of the levels are here already. */
+  /** Waiting for confirmation to replace the existing levels listed in `known`. */
   | { readonly kind: 'asking'; readonly found: LevelImport; readonly known: readonly string[] };
 
-/** Reads what was chosen, asks before something is replaced, and keeps it. What reads levels is fetched when it is needed. */
+/** Parses and stores the selected levels, confirming before it replaces any. Loads the parser on demand. */
 function useLevelImport() {
   const services = useServices();
   const [state, setState] = useState<State>({ kind: 'idle' });
@@ -40,7 +40,7 @@ function useLevelImport() {
   return { state, take, keep, cancel: () => setState({ kind: 'idle' }) };
 }
 
-/** Takes levels from a folder or a zip, chosen or dropped. */
+/** Imports levels from a selected or dropped folder or ZIP file. */
 export function ImportLevels() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTexts();
@@ -52,7 +52,7 @@ export function ImportLevels() {
     void take(droppedIn(event.dataTransfer));
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: dropping is the mouse's way to what the buttons do
+    // biome-ignore lint/a11y/noStaticElementInteractions: the buttons are the keyboard alternative
     <div
       className="own-import"
       data-over={isOver}
@@ -116,7 +116,7 @@ function FilesButton(props: {
         {...(props.isFolder === true ? { webkitdirectory: '' } : { accept: '.zip,application/zip' })}
         onChange={({ target }) => {
           const files = chosenIn(target);
-          // The same files can be chosen again after a message.
+          // Reset the input so that selecting the same files again fires a change event.
           target.value = '';
           void props.onChoose(files);
         }}

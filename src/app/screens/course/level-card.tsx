@@ -12,12 +12,12 @@ import { useStore } from '../../store/external-store.ts';
 import { type RunRecord, seedOfRun } from '../../store/runs.ts';
 import { levelNumber } from './chapters.ts';
 
-/** One level on the course map: what it is about, how well it went, and the ways into it. */
+/** A course map card with a level's summary, best result and links. */
 export function LevelCard(props: {
   readonly levelId: string;
   readonly progress: LevelProgress;
   readonly run: RunRecord | null;
-  /** What comes below the ways into the level. */
+  /** Extra content, shown below the links. */
   readonly children: ReactNode;
 }) {
   const { t } = useTranslation('app');
@@ -56,7 +56,7 @@ export function LevelCard(props: {
   );
 }
 
-/** The ways into a level: go on, its briefing, the debrief of its last run. */
+/** Links to resume the run, read the briefing, or open the latest debrief. */
 function Ways(props: { readonly levelId: string; readonly run: RunRecord | null; readonly titleId: string }) {
   const { t } = useTranslation('app');
   const { titleId } = props;

@@ -10,7 +10,7 @@ import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { useLevelTitle } from '../../shell/level-title.ts';
 import { useStore } from '../../store/external-store.ts';
 
-/** What can be done with an own level besides playing it. */
+/** Buttons to edit, validate, export and delete a custom level. */
 export function OwnLevelTools({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('app');
   const services = useServices();
@@ -59,7 +59,7 @@ export function OwnLevelTools({ levelId }: { readonly levelId: string }) {
   );
 }
 
-/** Deletes after a question. */
+/** Deletes the level after confirmation. */
 function DeleteButton({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('app');
   const services = useServices();
@@ -95,7 +95,7 @@ function DeleteButton({ levelId }: { readonly levelId: string }) {
   );
 }
 
-/** Its game may still be in memory, and would be kept once more. */
+/** Closes the active game before deleting the level, so that autosave cannot recreate its run. */
 async function forget(services: Parameters<typeof removeOwnLevel>[0], levelId: string): Promise<void> {
   const { putAside } = await import('../../game/enter-game.ts');
   await putAside(services, levelId);

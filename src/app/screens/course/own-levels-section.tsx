@@ -10,7 +10,7 @@ import { OwnLevelTools } from './own-level-tools.tsx';
 import { WriteLevel } from './write-level.tsx';
 import './own-levels.css';
 
-/** The levels that the player has brought along, and the way to bring more. */
+/** Lists the custom levels, with controls to import or create more. */
 export function OwnLevelsSection(props: {
   readonly runs: readonly RunRecord[] | null;
   readonly asideRuns: readonly AsideRun[];

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { useServices } from '../../services/services.ts';
 import { type AsideRun, readAsideRuns } from '../../store/runs.ts';
 
-/** The runs that were put aside, and the way to read them anew. */
+/** Returns the archived runs and a function that reloads them. */
 export function useAsideRuns(): readonly [readonly AsideRun[], () => void] {
   const { keeper } = useServices();
   const [runs, setRuns] = useState<readonly AsideRun[]>([]);

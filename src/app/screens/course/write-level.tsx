@@ -6,7 +6,7 @@ import { useServices } from '../../services/services.ts';
 import { useLevelTexts } from '../../shell/level-title.ts';
 import { useStore } from '../../store/external-store.ts';
 
-/** Begins a level of one's own: from nothing, or with another one as the pattern. */
+/** Creates a custom level, from scratch or as a copy of an existing level, and opens the editor. */
 export function WriteLevel() {
   const { t } = useTranslation('app');
   const services = useServices();

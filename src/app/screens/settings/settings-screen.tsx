@@ -14,7 +14,7 @@ import { motionChoices, type Settings, textSizes, themeChoices } from '../../sto
 import { ShortcutSettings } from './shortcut-settings.tsx';
 import './settings.css';
 
-/** Everything a player sets once: language, look, sound, keys, and what becomes of the progress. */
+/** Settings for language, appearance, speed, sound, keyboard shortcuts and stored data. */
 export function SettingsScreen() {
   const { t } = useTranslation('app');
   return (

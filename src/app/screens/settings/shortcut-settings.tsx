@@ -10,7 +10,7 @@ import {
   shortcutActions,
 } from '../../store/shortcuts.ts';
 
-/** Lets the player give each action another key, or switch single keys off. */
+/** Lets the player remap or disable the single-key shortcuts. */
 export function ShortcutSettings() {
   const { t } = useTranslation('app');
   const [settings, change] = useSettings();

@@ -12,7 +12,7 @@ import { useStore } from '../../store/external-store.ts';
 import { type Shared, share } from '../../store/shared.ts';
 import './skills.css';
 
-/** What one can, what is due again, and what to do today. */
+/** Shows progress by skill, the reviews that are due, and today's recommended level. */
 export function SkillsScreen() {
   const { keeper } = useServices();
   const learnt = usePromise(() => share(keeper, 'practice', parseLearnt), 'practice');

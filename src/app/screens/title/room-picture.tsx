@@ -53,7 +53,7 @@ const racks: readonly {
   },
 ];
 
-/** The rack room as the title screen has it behind it: pure decoration, drawn here so that it costs no download. */
+/** The title screen's decorative background. It is inline SVG to avoid an extra request. */
 export function RoomPicture() {
   return (
     <svg
@@ -112,8 +112,8 @@ export function RoomPicture() {
 }
 
 /**
- * Cables come along the tray from outside the picture, down into the gaps between the racks, and go in at the rear of
- * one, as in a room that somebody keeps in order. The racks are drawn over their ends.
+ * Draws cables that run along the overhead tray and down between the racks. The racks are drawn afterward and
+ * hide the cable ends.
  */
 function CableTray() {
   const bundles = [
@@ -124,7 +124,7 @@ function CableTray() {
     <g>
       <path d="M0 52 H900 M0 62 H900" stroke="#55646f" strokeWidth="3" />
       {Array.from({ length: 23 }, (_, rung) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a rung is its number
+        // biome-ignore lint/suspicious/noArrayIndexKey: the drawing never changes
         <path key={rung} d={`M${20 + rung * 40} 52 V62`} stroke="#43505a" strokeWidth="3" />
       ))}
       {bundles.map(({ x, colours }) =>

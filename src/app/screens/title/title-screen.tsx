@@ -12,14 +12,14 @@ import { useStore } from '../../store/external-store.ts';
 import { RoomPicture } from './room-picture.tsx';
 import './title.css';
 
-/** The first screen: go on, start, or set up. */
+/** The start screen with the main menu. */
 export function TitleScreen() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTexts();
   const runs = useKeptRuns();
   const running = runs?.find((run) => run.outcome === 'running');
   const progress = useStore(useServices().progress);
-  // Known before the runs are read: no choice may move away under the pointer.
+  // Decide this without waiting for the runs to load, so that menu items do not shift under the pointer.
   const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0;
   const mayBeForgotten = runs !== null && runs.length > 0 && forgetsAfterAWeek();
   return (
@@ -83,10 +83,10 @@ export function TitleScreen() {
   );
 }
 
-/** The class server marks the page that it hands out. */
+/** The class server adds a `data-class` attribute to the page that it serves. */
 const isFromClassServer = (): boolean => document.documentElement.dataset['class'] !== undefined;
 
-/** Leads somebody new straight into the first level: there is nothing to read before. */
+/** Takes a new player directly to the first level, skipping the briefing. */
 function StartHere() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTexts();
