@@ -1,4 +1,4 @@
-# After the server availability part of 70-293.
+# Based on the server availability objectives of exam 70-293.
 id: availability
 minutes: 120
 pass: 0.65
@@ -12,8 +12,8 @@ tasks:
   - { objective: 70-293.plan-backups, items: 4 }
 text:
   en:
-    title: "Servers that stay up"
-    lead: "Plan and build clusters, recover nodes, balance load: 25 questions and two rooms in which things fail."
+    title: "Server availability"
+    lead: "Plan and deploy clusters, recover failed nodes, and manage load balancing. This exam has 25 questions and two labs with simulated failures."
   de:
-    title: "Server, die verfügbar bleiben"
-    lead: "Cluster planen und aufbauen, Knoten wiederherstellen, Last verteilen: 25 Fragen und zwei Räume, in denen etwas ausfällt."
+    title: "Serververfügbarkeit"
+    lead: "Sie planen und installieren Cluster, stellen Knoten wieder her und verwalten den Lastenausgleich. Die Prüfung umfasst 25 Fragen und zwei Laboraufgaben mit simulierten Ausfällen."

@@ -1,4 +1,4 @@
-# After what 70-284 asks about clusters.
+# Based on the clustering objectives of exam 70-284.
 id: exchange-clusters
 minutes: 120
 pass: 0.65
@@ -12,8 +12,8 @@ tasks:
   - { objective: 70-284.directory, items: 4 }
 text:
   en:
-    title: "Exchange on clusters"
-    lead: "Install, run and repair Exchange Server 2003 on clusters: 25 questions and two rooms."
+    title: "Exchange clustering"
+    lead: "Install, manage, and troubleshoot Exchange Server 2003 clusters. This exam has 25 questions and two labs."
   de:
-    title: "Exchange auf Clustern"
-    lead: "Exchange Server 2003 auf Clustern installieren, betreiben und reparieren: 25 Fragen und zwei Räume."
+    title: "Exchange im Cluster"
+    lead: "Sie installieren und verwalten Exchange Server 2003 im Cluster und beheben Störungen. Die Prüfung umfasst 25 Fragen und zwei Laboraufgaben."

@@ -1,50 +1,50 @@
-# What the examinations ask for in this product's subjects, in our own words. Where Microsoft's own list could not be read
-# whole, `source` says what there was instead.
+# The exam objectives that this product covers, paraphrased. Where Microsoft's complete list was unavailable,
+# `source` identifies the material that was used instead.
 objectives:
   - id: 70-293.plan-clusters
     exam: "70-293"
     source: flylib.com/books/en/3.22.1.67
     text:
       {
-        en: "Plan services that stay up with server clusters",
-        de: "Dienste planen, die mit Serverclustern verfügbar bleiben",
+        en: "Plan high availability with server clusters",
+        de: "Hochverfügbarkeit mit Serverclustern planen",
       }
   - id: 70-293.plan-balancing
     exam: "70-293"
     source: flylib.com/books/en/3.22.1.67
     text:
       {
-        en: "Plan services that stay up with load balancing",
-        de: "Dienste mit Netzwerklastenausgleich planen",
+        en: "Plan high availability with Network Load Balancing",
+        de: "Hochverfügbarkeit mit Netzwerklastenausgleich planen",
       }
   - id: 70-293.recover-nodes
     exam: "70-293"
     source: flylib.com/books/en/3.22.1.67
     text:
       {
-        en: "Build a cluster and recover a node",
-        de: "Einen Cluster aufbauen und einen Knoten wiederherstellen",
+        en: "Deploy clusters and recover failed nodes",
+        de: "Cluster einrichten und ausgefallene Knoten wiederherstellen",
       }
   - id: 70-284.run-clusters
     exam: "70-284"
     source: fact M-1, partly from general knowledge
-    text: { en: "Run and repair Exchange clusters", de: "Exchange-Cluster betreiben und reparieren" }
+    text: { en: "Manage and troubleshoot Exchange clusters", de: "Exchange-Cluster verwalten und Störungen beheben" }
   - id: 70-284.prepare-clusters
     exam: "70-284"
     source: fact M-1, partly from general knowledge
     text:
       {
-        en: "Prepare and install Exchange on clusters",
-        de: "Exchange auf Clustern vorbereiten und installieren",
+        en: "Prepare a cluster and install Exchange",
+        de: "Cluster vorbereiten und Exchange installieren",
       }
   - id: 70-223.cluster-service
     exam: "70-223"
     source: microsoft.com/learning/en/us/exams/70-223.mspx
-    text: { en: "Run the Cluster service", de: "Den Clusterdienst betreiben" }
+    text: { en: "Manage the Cluster service", de: "Clusterdienst verwalten" }
   - id: 70-293.run-balancing
     exam: "70-293"
     source: flylib.com/books/en/3.22.1.67
-    text: { en: "Watch and run load balancing", de: "Netzwerklastenausgleich überwachen und betreiben" }
+    text: { en: "Monitor and manage Network Load Balancing", de: "Netzwerklastenausgleich überwachen und verwalten" }
   - id: 70-293.plan-backups
     exam: "70-293"
     source: fact M-3, partly from general knowledge
@@ -52,50 +52,50 @@ objectives:
   - id: 70-284.storage
     exam: "70-284"
     source: fact M-1, partly from general knowledge
-    text: { en: "Manage databases and their disks", de: "Datenbanken und ihre Datenträger verwalten" }
+    text: { en: "Manage databases and storage", de: "Datenbanken und Datenträger verwalten" }
   - id: 70-284.protocols
     exam: "70-284"
     source: fact M-1, partly from general knowledge
-    text: { en: "Run protocols and front ends", de: "Protokolle und Front-Ends betreiben" }
+    text: { en: "Manage protocols and front-end servers", de: "Protokolle und Front-End-Server verwalten" }
   - id: 70-284.directory
     exam: "70-284"
     source: fact M-1, partly from general knowledge
     text:
       {
-        en: "Keep names, accounts and the directory working",
-        de: "Namen, Konten und Verzeichnis in Ordnung halten",
+        en: "Manage network names, accounts, and Active Directory",
+        de: "Netzwerknamen, Konten und Active Directory verwalten",
       }
   - id: 70-285.upgrade
     exam: "70-285"
     source: careercert.info/ms-70-285
-    text: { en: "Plan the upgrade to Exchange 2003", de: "Die Aktualisierung auf Exchange 2003 planen" }
+    text: { en: "Plan an upgrade to Exchange 2003", de: "Aktualisierung auf Exchange 2003 planen" }
   - id: 70-285.availability
     exam: "70-285"
     source: careercert.info/ms-70-285
-    text: { en: "Design for availability", de: "Verfügbarkeit entwerfen" }
+    text: { en: "Design for high availability", de: "Hochverfügbare Lösungen entwerfen" }
   - id: 70-223.prepare-hardware
     exam: "70-223"
     source: microsoft.com/learning/en/us/exams/70-223.mspx
     text:
       {
-        en: "Prepare hardware, networks and disks before Setup",
-        de: "Hardware, Netzwerke und Datenträger vor dem Setup vorbereiten",
+        en: "Prepare hardware, networks, and disks for installation",
+        de: "Hardware, Netzwerke und Datenträger für die Installation vorbereiten",
       }
-# What the examinations ask for besides, and no question here does.
+# Exam topics that the question bank does not cover.
 outside:
   - exam: "70-284"
     text:
-      en: "Recipients and address lists, routing, message security, Exchange 5.5, restoring single mailboxes"
+      en: "Recipients and address lists, routing, message security, Exchange 5.5, and individual mailbox recovery"
       de: "Empfänger und Adresslisten, Routing, Nachrichtensicherheit, Exchange 5.5, Wiederherstellen einzelner Postfächer"
   - exam: "70-285"
     text:
-      en: "Migration from Exchange 5.5 and other mail systems; the design of routing, administration and security"
-      de: "Migration von Exchange 5.5 und anderen Mailsystemen; Entwurf von Routing, Verwaltung und Sicherheit"
+      en: "Routing, administration, and security design, as well as migration from Exchange 5.5 and other mail systems"
+      de: "Migration von Exchange 5.5 und anderen E-Mail-Systemen sowie Planung von Routing, Verwaltung und Sicherheit"
   - exam: "70-293"
     text:
-      en: "Everything except server availability; within it, finding bottlenecks, backup types and shadow copies"
-      de: "Alles außer der Serververfügbarkeit; darin die Suche nach Engpässen, Sicherungsarten und Schattenkopien"
+      en: "Bottleneck analysis, backup types, shadow copies, and all topics outside server availability"
+      de: "Engpassanalyse, Sicherungsarten, Schattenkopien und alle Themen außerhalb der Serververfügbarkeit"
   - exam: "70-223"
     text:
-      en: "Whatever is different in Windows 2000: the clusters here run Windows Server 2003"
-      de: "Alles, was in Windows 2000 anders ist: Die Cluster hier laufen mit Windows Server 2003"
+      en: "Behavior specific to Windows 2000 (the simulated clusters run Windows Server 2003)"
+      de: "Besonderheiten von Windows 2000 (die simulierten Cluster verwenden Windows Server 2003)"

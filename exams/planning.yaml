@@ -1,4 +1,4 @@
-# Case studies of what is planned, after 70-285 and 70-293.
+# Design case studies based on exams 70-285 and 70-293.
 id: planning
 minutes: 45
 pass: 0.65
@@ -11,8 +11,8 @@ tasks:
   - { objective: 70-285.upgrade, cases: 1 }
 text:
   en:
-    title: "Four companies"
-    lead: "Each tells what it has and what it wants. You plan its clusters, its load balancing and its upgrade."
+    title: "Design case studies"
+    lead: "Review the environments and requirements of four companies, and then plan their clusters, load balancing, and upgrades."
   de:
-    title: "Vier Unternehmen"
-    lead: "Jedes erzählt, was es hat und was es will. Sie planen seine Cluster, seinen Lastenausgleich und seine Aktualisierung."
+    title: "Fallstudien zur Planung"
+    lead: "Sie analysieren die Umgebungen und Anforderungen von vier Unternehmen und planen Cluster, Lastenausgleich und Aktualisierungen."
