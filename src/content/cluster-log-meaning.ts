@@ -4,7 +4,7 @@ import type { Complete, KeyOf } from './message-key.ts';
 
 const complete: Complete<ClusterLogKey, KeyOf<'cluster-log', 'about'>> = true;
 
-/** The fact of the domain that each kind of line shows at work. */
+/** The ID of the fact that each type of log line illustrates. */
 const factIds = {
   'node.stateChanged.starting': 'N-14',
   'node.stateChanged.joining': 'N-26',
@@ -103,7 +103,7 @@ const factIds = {
   Record<ClusterLogKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F'}-${number}`>
 >;
 
-/** What a kind of line of cluster.log means: a plain sentence of our own and the id of the fact behind it. */
+/** Returns a localized explanation of a cluster.log line type and the ID of the related fact. */
 export function clusterLogMeaning(
   type: ClusterLogKey,
   translate: Translate,

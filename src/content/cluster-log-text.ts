@@ -6,7 +6,7 @@ const completeLines: Complete<ClusterLogKey, KeyOf<'cluster-log', 'line'>> = tru
 const completeComponents: Complete<ClusterLogComponent, KeyOf<'cluster-log', 'component'>> = true;
 const completeLevels: Complete<ClusterLogLevel, KeyOf<'cluster-log', 'meaning'>> = true;
 
-/** Why a resource can fail, as far as there are words for it. */
+/** The resource failure reasons that have a translation. */
 const failures: Readonly<Record<KeyOf<'cluster-log', 'failure'>, true>> = {
   networkMissing: true,
   adapterInvalid: true,
@@ -42,7 +42,10 @@ const failures: Readonly<Record<KeyOf<'cluster-log', 'failure'>, true>> = {
   shareNameTaken: true,
 };
 
-/** What a line of cluster.log says, without what stands in front of it; in our own words. */
+/**
+ * Returns the localized message of a cluster.log line, without its prefix. The wording is ours, not
+ * Microsoft's.
+ */
 export function describeClusterLogLine(
   { type, params }: Pick<ClusterLogLine, 'type' | 'params'>,
   translate: Translate,
@@ -58,23 +61,23 @@ export function describeClusterLogLine(
   if (typeof reason === 'string' && Object.hasOwn(failures, reason))
     shown.reason = translate(`cluster-log:failure.${reason}`, {});
   const line = translate(`cluster-log:line.${type}`, shown);
-  // A disk's name ends in a colon of its own.
+  // Avoid a double colon after a disk name, such as "Disk Q:".
   return completeLines ? line.replaceAll(':: ', ': ') : line;
 }
 
-/** The key of what a component is and does. */
+/** Returns the translation key for the description of a log component. */
 export function clusterLogComponentKey(
   component: ClusterLogComponent,
 ): `cluster-log:component.${ClusterLogComponent}` {
   return completeComponents && `cluster-log:component.${component}`;
 }
 
-/** The key of what a level of a line means. */
+/** Returns the translation key for the description of a log level. */
 export function clusterLogLevelKey(level: ClusterLogLevel): `cluster-log:meaning.${ClusterLogLevel}` {
   return completeLevels && `cluster-log:meaning.${level}`;
 }
 
-/** The file spells states its own way in every language, for example `OnlinePending`. */
+/** In every language, cluster.log writes states in PascalCase, such as `OnlinePending`. */
 function capital(state: string): string {
   return state.charAt(0).toUpperCase() + state.slice(1);
 }

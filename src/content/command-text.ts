@@ -1,18 +1,19 @@
 import type { Command, CommandOf, CommandType } from '#domain';
 import type { Translate } from '#i18n';
 import type { Complete, KeyOf } from './message-key.ts';
-import { portWords } from './port-words.ts';
+import { ownName } from './own-names.ts';
+import { formatAdapterLabel, portWords } from './port-words.ts';
 import { targetName } from './target-name.ts';
 import { valueText } from './values.ts';
 
 const complete: Complete<CommandType, KeyOf<'commands', 'command'>> = true;
 
-/** The key of a command's name, as the timeline and the list of commands show it. */
+/** Returns the translation key for a command's name in the timeline and the command list. */
 export function commandKey(type: CommandType): `commands:command.${CommandType}` {
   return complete && `commands:command.${type}`;
 }
 
-/** A command with what it was about: `Plug in a cable: NIC1 of NODE1 – port 1 of LAN-SW1`. */
+/** Formats a command as its localized name, followed by a colon and its subject if it has one. */
 export function describeCommand(command: Command, translate: Translate): string {
   const name = translate(commandKey(command.type), {});
   const about = aboutOf[command.type] as About<Command>;
@@ -28,7 +29,7 @@ type About<C> = (command: C, words: PortWords, translate: Translate) => string;
 const aboutFault: About<Omit<CommandOf<'injectFault'>, 'type'>> = ({ fault, target }, words, translate) =>
   toTarget(valueText('faultKind', fault, translate), targetName(target, words) ?? '');
 
-/** What a command was about: names that are the same in every language, and sockets in words. */
+/** Formats the subject of each command. User-defined names and nlb.exe verbs appear unchanged. */
 const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   connectCable: ({ from, to }, words) => `${words(from)} – ${words(to)}`,
   disconnectCable: ({ port }, words) => words(port),
@@ -44,15 +45,16 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   pressPowerButton: ({ device }) => device,
   holdPowerButton: ({ device }) => device,
   configureConnection: ({ node, name, address }) => `${node}, ${name} ${address}`.trim(),
-  setConnectionEnabled: ({ node, adapter }) => `${node}, ${adapter}`,
-  setBindingOrder: ({ node, adapters }) => `${node}, ${adapters.join(', ')}`,
+  setConnectionEnabled: ({ node, adapter }) => `${node}, ${formatAdapterLabel(adapter)}`,
+  setBindingOrder: ({ node, adapters }) => `${node}, ${adapters.map(formatAdapterLabel).join(', ')}`,
   addTargetPortal: ({ node, address }) => `${node}, ${address}`,
   removeTargetPortal: ({ node, address }) => `${node}, ${address}`,
   logOnTarget: ({ node, target }) => toTarget(node, target),
   logOffTarget: ({ node, target }) => toTarget(node, target),
   removePersistentTarget: ({ node, target }) => toTarget(node, target),
-  teamAdapters: ({ node, adapters, name }) => toTarget(`${node}, ${adapters.join(' + ')}`, name),
-  dissolveTeam: ({ node, adapter }) => `${node}, ${adapter}`,
+  teamAdapters: ({ node, adapters, name }) =>
+    toTarget(`${node}, ${adapters.map(formatAdapterLabel).join(' + ')}`, name),
+  dissolveTeam: ({ node, adapter }) => `${node}, ${formatAdapterLabel(adapter)}`,
   initialiseDisk: ({ node, disk }) => `${node}, ${disk}`,
   formatVolume: ({ node, disk, letter, mountPath }) => `${node}, ${disk} → ${mountPath ?? letter}`,
   changeDriveLetter: ({ node, disk, letter }) => `${node}, ${disk} → ${letter}`,
@@ -65,11 +67,12 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   setRegistryValue: ({ node, key, name }) => `${node}, ${key} ${name}`.trim(),
   shutDownComputer: ({ node }) => node,
   restartComputer: ({ node }) => node,
-  installWindows: ({ node, edition }) => `${node}, ${edition}`,
+  installWindows: ({ node, edition }, _, translate) =>
+    `${node}, ${valueText('windowsEdition', edition, translate)}`,
   setClock: ({ node }) => node,
   synchronizeClock: ({ node }) => node,
   joinDomain: ({ node, domain }) => toTarget(node, domain),
-  backUpNode: ({ node, media }) => toTarget(node, media),
+  backUpNode: ({ node, media }, _, translate) => toTarget(node, valueText('media', media, translate)),
   cancelBackup: ({ node }) => node,
   writeRecoveryFloppy: ({ node }) => node,
   replaceSystemDisk: ({ node }) => node,
@@ -82,10 +85,12 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   deleteUser: ({ name }) => name,
   logOn: ({ node, account }) => `${node}, ${account}`,
   logOff: ({ node }) => node,
-  addToGroup: ({ account, group }) => toTarget(account, group),
-  removeFromGroup: ({ account, group }) => `${account}, ${group}`,
-  setUserRight: ({ node, account }) => `${node}, ${account}`,
-  delegateExchange: ({ account }) => account,
+  addToGroup: ({ account, group }, _, translate) =>
+    toTarget(ownName(account, translate), ownName(group, translate)),
+  removeFromGroup: ({ account, group }, _, translate) =>
+    `${ownName(account, translate)}, ${ownName(group, translate)}`,
+  setUserRight: ({ node, account }, _, translate) => `${node}, ${ownName(account, translate)}`,
+  delegateExchange: ({ account }, _, translate) => ownName(account, translate),
   createCluster: ({ cluster, node }) => `${cluster} (${node})`,
   addNode: ({ node }) => node,
   pauseNode: ({ node }) => node,

@@ -2,13 +2,15 @@ import type { Reason } from '#domain';
 import type { Translate } from '#i18n';
 import { describeReason } from './reason-text.ts';
 
-/** What is wrong with a level and what to do, in the reader's language. */
+/** A localized error message and a suggested fix. */
 export interface LevelErrorText {
   readonly message: string;
   readonly remedy: string;
 }
 
-/** The texts of a level error; `formats` gives an example of what would be right. */
+/**
+ * Localizes a level error. If it has a `format` parameter, the text can include an example of a valid value.
+ */
 export function describeLevelError(
   error: {
     readonly code: string;
@@ -27,7 +29,7 @@ export function describeLevelError(
   };
 }
 
-/** What the proof of a level has found, in the reader's language: in which run, then what. */
+/** Localizes a level validation finding and identifies the run in which it occurred. */
 export function describeFinding(
   finding: {
     readonly code: string;
@@ -46,7 +48,7 @@ export function describeFinding(
   return translate(`levels-schema:proof.${run}`, { seed, blunder: blunder ?? '', text });
 }
 
-/** Why a save cannot be opened, in the reader's language. */
+/** Returns a localized explanation of why a save cannot be opened. */
 export function describeSaveError(
   error: { readonly code: string; readonly path: string; readonly detail: string },
   translate: Translate,

@@ -7,23 +7,26 @@ import { shownParams, valueText } from './values.ts';
 
 const complete: Complete<DomainEventType, KeyOf<'events', 'line'>> = true;
 
-/** The key of the line that the timeline shows for an event. */
+/** Returns the translation key for an event's timeline entry. */
 export function eventKey(type: DomainEventType): `events:line.${DomainEventType}` {
   return complete && `events:line.${type}`;
 }
 
-/** The line that the timeline shows for an event. `known` are better words for some of its values, such as a title for an id. */
+/**
+ * Formats an event for the timeline. `overrides` replaces individual parameters, such as an ID with its
+ * title.
+ */
 export function describeEvent(
   event: DomainEvent,
   translate: Translate,
   known: Readonly<Record<string, string>> = {},
 ): string {
   const line = translate(eventKey(event.type), { ...eventParams(event, translate), ...known });
-  // A disk's name ends in a colon of its own.
+  // Avoid a double colon after a disk name, such as "Disk Q:".
   return line.replaceAll(':: ', ': ');
 }
 
-/** An event's data as its texts show them: codes, states and commands in the reader's words. */
+/** Returns an event's message parameters, with codes, states and commands localized. */
 export function eventParams(event: DomainEvent, translate: Translate): Record<string, string | number> {
   const params = shownParams(event.data, translate);
   if (event.type === 'node.stateChanged' || event.type === 'resource.stateChanged') {
@@ -48,7 +51,10 @@ function topState(path: string): string {
   return path.split('.')[0] ?? path;
 }
 
-/** Jobs fail for a reason of the commands, because their computer stopped or because a folder went away. */
+/**
+ * Localizes a job's failure reason, which is either a command rejection code or one of three job-specific
+ * reasons.
+ */
 function jobReason(reason: string, translate: Translate): string {
   if (reason === 'computerStopped' || reason === 'cancelled' || reason === 'mountHostGone')
     return translate(`events:value.jobReason.${reason}`, {});

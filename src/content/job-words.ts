@@ -2,7 +2,7 @@ import type { Job } from '#domain';
 import type { Translate } from '#i18n';
 import { valueText } from './values.ts';
 
-/** Long work as people name it. Disks can be formatted side by side, so each says which one it is. */
+/** Returns a job's localized name. Format jobs include the disk, because several can run concurrently. */
 export function jobWords(job: Job, translate: Translate): string {
   if (job.jobKind !== 'formatVolume') return valueText('jobKind', job.jobKind, translate);
   const { disk, letter, mountPath } = job.payload;

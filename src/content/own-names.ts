@@ -1,7 +1,7 @@
 import type { Translate } from '#i18n';
 import type { Complete, KeyOf } from './message-key.ts';
 
-/** Groups whose members administer something: events, reasons and commands name them. */
+/** The administrator groups that can appear in events, rejection reasons and commands. */
 const administratorGroups = [
   'Administrators',
   'Domain Admins',
@@ -9,7 +9,10 @@ const administratorGroups = [
   'Schema Admins',
 ] as const;
 
-/** What Windows brings and names in its own language. Commands, files and saves keep these names in every language. */
+/**
+ * Built-in groups and accounts whose names Windows localizes. Commands, files and saves always use the
+ * English names.
+ */
 const ownNames = [
   ...administratorGroups,
   'Account Operators',
@@ -37,13 +40,15 @@ const textOf = (name: OwnName, translate: Translate): string =>
 
 const isSame = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 
-/** What Windows in the reader's language calls a group or account that it brings; any other name as it is. */
+/** Localizes the name of a built-in group or account. Other names are returned unchanged. */
 export function ownName(name: string, translate: Translate): string {
   const known = ownNames.find((own) => own === name);
   return known === undefined ? name : textOf(known, translate);
 }
 
-/** The name that commands keep of what was typed in the reader's language or in English, with or without a domain in front. */
+/**
+ * Converts a localized or English built-in name to the form stored in commands. A domain prefix is preserved.
+ */
 export function keptName(typed: string, translate: Translate): string {
   return typed.replace(
     /[^\\]+$/,
@@ -51,7 +56,7 @@ export function keptName(typed: string, translate: Translate): string {
   );
 }
 
-/** Data of an event or a reason with the groups of administrators in the reader's language. */
+/** Localizes the administrator group names in the data of an event or rejection reason. */
 export function withOwnNames<T extends Readonly<Record<string, string | number | boolean>>>(
   data: T,
   translate: Translate,
@@ -66,17 +71,17 @@ export function withOwnNames<T extends Readonly<Record<string, string | number |
   ) as T;
 }
 
-/** A path as Windows in the reader's language writes it: its folder of programs has a name in each. */
+/** Localizes the Program Files folder in a path. */
 export function ownPath(path: string, translate: Translate): string {
   return inFolder(path, programs, translate('events:programFiles', {}));
 }
 
-/** The path that commands keep of one that was typed in the reader's language. */
+/** Converts a localized path to the English form stored in commands. */
 export function keptPath(path: string, translate: Translate): string {
   return inFolder(path, translate('events:programFiles', {}), programs);
 }
 
-/** The path with another name of the folder in which it begins. */
+/** Replaces the leading folder `from` with `to`. */
 function inFolder(path: string, from: string, to: string): string {
   const rest = path.slice(from.length);
   return isSame(path.slice(0, from.length), from) && /^(\\|$)/.test(rest) ? `${to}${rest}` : path;

@@ -3,10 +3,10 @@ import type { Translate } from '#i18n';
 import { eventParams } from './event-text.ts';
 import type { Complete, KeyOf } from './message-key.ts';
 
-/** How a card looks: an alarm rings, a warning stays, good news and information pass. */
+/** A pager card's severity. Alarms play a sound, warnings stay visible, and the other tones are transient. */
 export type PagerTone = 'alarm' | 'warning' | 'good' | 'info';
 
-/** A card of the pager: people's words, the symptom and never the cause. */
+/** A pager message. It describes the symptom from the users' point of view and never reveals the cause. */
 export interface PagerCard {
   readonly tone: PagerTone;
   readonly title: string;
@@ -46,7 +46,10 @@ type Paged = keyof typeof tones;
 
 const complete: Complete<`${Paged}.title` | `${Paged}.body`, KeyOf<'events', 'pager'>> = true;
 
-/** The card that an event brings up, or null when nobody would ring because of it. `known` are better words for some of its values. */
+/**
+ * Returns the pager card for an event, or null if the event does not trigger one. `overrides` replaces
+ * individual message parameters.
+ */
 export function pagerCard(
   event: DomainEvent,
   translate: Translate,

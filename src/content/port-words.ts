@@ -2,7 +2,7 @@ import type { Translate } from '#i18n';
 
 type PortSort = 'powerSupply' | 'outlet' | 'port' | 'labelled';
 
-/** How the name of a socket tells what it is, by its pattern; the group is the number or the word printed beside it. */
+/** Patterns that classify a port by its name. The capture group is the label printed beside the port. */
 const sorts: readonly (readonly [pattern: RegExp, sort: PortSort])[] = [
   [/^psu(\d+)$/, 'powerSupply'],
   [/^out(\d+)$/, 'outlet'],
@@ -10,10 +10,13 @@ const sorts: readonly (readonly [pattern: RegExp, sort: PortSort])[] = [
   [/^((?:nic|hba|scsi)\d+)$/, 'labelled'],
 ];
 
-/** Which values of events and reasons name a socket. */
+/** The event and rejection fields that can contain a port ID. */
 const portFields: ReadonlySet<string> = new Set(['port', 'from', 'to', 'hit']);
 
-/** A socket as people say it: `NODE1/psu1` is power supply 1 of NODE1. Anything that is no socket stays as it is. */
+/**
+ * Localizes a port ID. For example, `NODE1/psu1` is power supply 1 on NODE1. Other strings are returned
+ * unchanged.
+ */
 export function portWords(id: string, translate: Translate): string {
   const [device, name, ...rest] = id.split('/');
   if (device === undefined || name === undefined || rest.length > 0) return id;
@@ -25,14 +28,18 @@ export function portWords(id: string, translate: Translate): string {
   return id;
 }
 
-/** The values of an event or a reason with every socket in words. */
+/** Replaces adapter IDs, such as `nic1`, with the labels printed on the server, such as NIC1. */
+export const formatAdapterLabel = (text: string): string => text.replace(/\bnic(?=\d+\b)/g, 'NIC');
+
+/** Localizes every port ID in the data of an event or rejection reason. */
 export function withPortWords<T extends Readonly<Record<string, string | number | boolean>>>(
   values: T,
   translate: Translate,
 ): T {
-  const worded = Object.entries(values).map(([field, value]) => [
-    field,
-    typeof value === 'string' && portFields.has(field) ? portWords(value, translate) : value,
-  ]);
+  const worded = Object.entries(values).map(([field, value]) => {
+    if (typeof value !== 'string') return [field, value];
+    if (field === 'adapter' || field === 'adapters') return [field, formatAdapterLabel(value)];
+    return [field, portFields.has(field) ? portWords(value, translate) : value];
+  });
   return Object.fromEntries(worded) as T;
 }

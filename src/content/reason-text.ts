@@ -2,7 +2,7 @@ import type { AnalysisCode, Reason, ReasonCode, ResourceParameterFields } from '
 import type { Translate } from '#i18n';
 import type { Complete, KeyOf } from './message-key.ts';
 import { withPortWords } from './port-words.ts';
-import { shownParams } from './values.ts';
+import { shownParams, valueText } from './values.ts';
 
 type Dashed<T extends string> = T extends `${infer A}.${infer B}` ? `${A}-${B}` : T;
 
@@ -14,24 +14,30 @@ const completeParameters: Complete<
   KeyOf<'reasons', 'parameterName'>
 > = true;
 
-/** The key of a reason's text. */
+/** Returns the translation key for a rejection or warning. */
 export function reasonKey(code: ReasonCode): `reasons:reason.${ReasonCode}` {
   return completeReasons && `reasons:reason.${code}`;
 }
 
-/** Why a command is refused or warned about, in the product's terms. */
+/** Returns the localized message for a command rejection or warning. */
 export function describeReason({ reason, params }: Reason, translate: Translate): string {
   const named = reason === 'parameter.missing' ? withParameterName(params, translate) : params;
-  return translate(reasonKey(reason), withPortWords(shownParams(named, translate), translate));
+  const localized = withPortWords(shownParams(named, translate), translate);
+  // In a rejection, `fault` is a fault kind. In an event, it is the ID of a specific fault.
+  if (typeof params.fault === 'string') localized.fault = valueText('faultKind', params.fault, translate);
+  return translate(reasonKey(reason), localized);
 }
 
-/** What a person calls the parameter that is missing. */
+/** Replaces the ID of a missing parameter with its display name. */
 function withParameterName(params: Reason['params'], translate: Translate): Reason['params'] {
   const key = completeParameters && `reasons:parameterName.${params.parameter}`;
   return { ...params, parameter: translate(key, {}) };
 }
 
-/** The key of a finding of the Analyzing Configuration page; the task's params fill its placeholders. */
+/**
+ * Returns the translation key for a result on the Analyzing Configuration page. The task's params fill its
+ * placeholders.
+ */
 export function analysisKey(code: AnalysisCode): `reasons:analysis.${Dashed<AnalysisCode>}` {
   return completeAnalysis && `reasons:analysis.${code.replace('.', '-') as Dashed<AnalysisCode>}`;
 }

@@ -1,6 +1,6 @@
 import type { FaultTarget } from '#domain';
 
-/** The name that a target gives; null where it gives none. `portName` says how a socket is called. */
+/** Returns the display name of a fault target, or null if it has none. `portName` formats port IDs. */
 export function targetName(target: FaultTarget, portName: (id: string) => string): string | null {
   switch (target.kind) {
     case 'ownerOfEvs':

@@ -35,7 +35,7 @@ type Wanted =
 
 const complete: Complete<Wanted, ValueKey> = true;
 
-/** Which list of values a field of an event's data belongs to. */
+/** Maps an event field to the section of `events:value` that translates it. */
 const listOf: Readonly<Record<string, string>> = {
   cableKind: 'cableKind',
   jobKind: 'jobKind',
@@ -55,7 +55,7 @@ const listOf: Readonly<Record<string, string>> = {
   edition: 'windowsEdition',
 };
 
-/** Lists of which every value has a text: else {@link complete} does not compile. */
+/** Sections in which every value has a translation, as enforced at compile time by {@link complete}. */
 const wholeLists = [
   'cableKind',
   'jobKind',
@@ -104,7 +104,10 @@ const states = [
   'waitingForRestart',
 ];
 
-/** Values that have a text in the other lists. Others (names, numbers, addresses) are shown as they are. */
+/**
+ * The translated values in the remaining sections. Anything else, such as a name or an address, is shown
+ * unchanged.
+ */
 const lists: Readonly<Record<string, readonly string[]>> = {
   model: models,
   card: ['network', 'scsi', 'scsi-raid', 'hba'],
@@ -113,18 +116,24 @@ const lists: Readonly<Record<string, readonly string[]>> = {
   state: states,
 };
 
-/** The text of one coded value, such as `power` of `faultKind`. */
+/**
+ * Localizes an enum value, such as `power` in `faultKind`. Unknown values in partly translated sections are
+ * returned unchanged.
+ */
 export function valueText(list: string, value: string, translate: Translate): string {
   const isKnown = complete && (wholeLists.includes(list) || (lists[list]?.includes(value) ?? false));
   return isKnown ? translate(`events:value.${list}.${value}`, {}) : value;
 }
 
-/** The name of a kind of loss, for the ledger of causes. */
+/** Returns the translation key for a downtime category in the ledger. */
 export function lossKey(kind: LossKind): `events:value.loss.${LossKind}` {
   return `events:value.loss.${kind}`;
 }
 
-/** The data of an event with its coded values in the language of the reader. */
+/**
+ * Converts event or rejection data to message parameters, localizing enum values, ports and built-in group
+ * names.
+ */
 export function shownParams(
   data: Readonly<Record<string, string | number | boolean>>,
   translate: Translate,

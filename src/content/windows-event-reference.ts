@@ -2,12 +2,12 @@ import type { WindowsEventKey } from '#domain';
 import type { Translate } from '#i18n';
 import type { Complete, KeyOf } from './message-key.ts';
 
-/** Number of an entry of the reference, by which text books and colleagues name it. */
+/** The fact ID of an entry in the Windows event reference. */
 export type ReferenceId = `V-${number}`;
 
 const complete: Complete<WindowsEventKey, KeyOf<'event-reference', 'meaning'>> = true;
 
-/** The entry for each event; one entry can hold several events. Null = an event of Windows' own that needs none. */
+/** Maps each event to its reference entry, or to null if it needs none. Several events can share an entry. */
 const referenceIds = {
   'EventLog 6005': null,
   'EventLog 6006': null,
@@ -99,20 +99,20 @@ const referenceIds = {
   'Userenv 1517': null,
 } satisfies Record<WindowsEventKey, ReferenceId | null>;
 
-/** An event as the reference names it. */
+/** A Windows event that is listed in the reference. */
 export interface ReferencedEvent {
   readonly key: WindowsEventKey;
   readonly source: string;
   readonly eventId: number;
 }
 
-/** The number of the entry that an event belongs to; null for events that have none. */
+/** Returns the ID of an event's reference entry, or null if there is none. */
 export function referenceIdOf(source: string, eventId: number): ReferenceId | null {
   const key = `${source} ${eventId}`;
   return isKnown(key) ? referenceIds[key] : null;
 }
 
-/** The events of one entry, lowest number first. */
+/** Returns the events in a reference entry, sorted by event ID. */
 export function referencedEvents(id: ReferenceId): readonly ReferencedEvent[] {
   return (Object.keys(referenceIds) as WindowsEventKey[])
     .filter((key) => referenceIds[key] === id)
@@ -123,7 +123,7 @@ export function referencedEvents(id: ReferenceId): readonly ReferencedEvent[] {
     .toSorted((a, b) => a.eventId - b.eventId);
 }
 
-/** What an event means and how it comes about, in our own words; empty for an event without a text. */
+/** Returns a localized explanation of an event and its causes, or an empty string if there is none. */
 export function eventMeaning(source: string, eventId: number, translate: Translate): string {
   const key = `${source} ${eventId}`;
   return complete && isKnown(key) ? translate(`event-reference:meaning.${key}`, {}) : '';

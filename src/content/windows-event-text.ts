@@ -2,7 +2,7 @@ import type { Resources, Translate } from '#i18n';
 
 type EventId = keyof Resources['events']['windows'] & string;
 
-/** Windows events that have a text; a test compares them with the engine's catalogue. */
+/** The Windows event IDs that have a translation. A test compares them with the engine's event catalog. */
 const known = {
   1000: 1,
   1003: 1,
@@ -93,15 +93,15 @@ const known = {
   9519: 1,
 } satisfies Record<EventId, 1>;
 
-/** What Event Viewer shows of an event, in our words. */
+/** The localized text that Event Viewer shows for an event. */
 export interface WindowsEventText {
   readonly title: string;
   readonly description: string;
-  /** What one would do about it. */
+  /** The recommended action. */
   readonly advice: string;
 }
 
-/** What tells the text of an event: its number, and where one number means several things its source or what it tells of. */
+/** The fields that select an event's text. `source` and `type` distinguish events that share an ID. */
 export interface WindowsEventFacts {
   readonly eventId: number;
   readonly source?: string;
@@ -110,7 +110,7 @@ export interface WindowsEventFacts {
 
 type Variant = keyof Resources['events']['windowsVariant'];
 
-/** Numbers that several sources or events share, with the text that is theirs. */
+/** Alternative texts for event IDs that are shared by several sources or event types. */
 const variants: readonly (WindowsEventFacts & { readonly text: Variant })[] = [
   { eventId: 1000, source: 'ClusSvc', text: 'clusterFatal' },
   { eventId: 1063, type: 'node.cleanedUp', text: 'cleanedUp' },
@@ -119,7 +119,7 @@ const variants: readonly (WindowsEventFacts & { readonly text: Variant })[] = [
   { eventId: 4199, type: 'resource.duplicateAddress', text: 'addressOfResource' },
 ];
 
-/** The texts of a Windows event; its params fill the placeholders. Null for an id without a text. */
+/** Localizes a Windows event using its params. Returns null if the event ID has no text. */
 export function describeWindowsEvent(
   event: WindowsEventFacts & {
     readonly params: Readonly<Record<string, string | number | boolean>>;
@@ -135,7 +135,7 @@ export function describeWindowsEvent(
   );
   const place = placeOf(event);
   const text = (part: keyof WindowsEventText) => translate(`events:${place}.${part}`, params);
-  // Whoever looks for a broken switch while a server lies in the dark looks in the wrong place.
+  // If the other node is down, the usual advice to check the network would be misleading.
   const advice = 'gone' in params ? translate('events:adviceNodeGone', params) : text('advice');
   return { title: text('title'), description: text('description'), advice };
 }
