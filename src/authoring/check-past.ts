@@ -2,7 +2,10 @@ import { type Reason, rows } from '#domain';
 import type { CompiledLevel, LevelError, LevelPath, LevelSources, Locate, WrittenLevel } from '#levels';
 import { dealLevel, pastOf } from '#session';
 
-/** What keeps the past of a level from being played, each with its step from 0 where it has one; empty when it can be. */
+/**
+ * Runs a level's setup steps and returns any problems. `step` is a zero-based index, or null if no single
+ * step is the cause.
+ */
 export function pastFaults(of: CompiledLevel, seed: number): readonly Omit<PastFault, 'seed'>[] {
   const level = dealLevel(of, seed);
   if (level.past === null) return [];
@@ -26,7 +29,7 @@ interface PastFault {
   readonly because?: Reason;
 }
 
-/** Plays the past once, so that a level whose past is impossible is refused with the place, like any other mistake in its files. */
+/** Runs the setup steps once and reports failures with their source location, like any other level error. */
 export function checkPast(
   level: CompiledLevel,
   sources: LevelSources,
@@ -44,7 +47,10 @@ export function checkPast(
   });
 }
 
-/** The steps of the presets come first, in the order of the presets, then the level's own, then those that were drawn. */
+/**
+ * Maps a step index to its source path. Preset steps run first, then the level's own steps, then those of the
+ * selected variants.
+ */
 function placeOf(step: number, { level, presets = {} }: LevelSources, drawn: readonly string[]): LevelPath {
   let left = step;
   const { past, twists = [] } = level as Pick<WrittenLevel, 'twists'> & {

@@ -4,10 +4,9 @@ import { checkPast } from './check-past.ts';
 import { levelFilesIn, levelFoldersIn, type ParsedLevel, parseLevelFiles } from './level-files.ts';
 
 /**
- * Makes a level of its files, named by their paths: `level.yaml` or `my-level/level.yaml`. Of several levels it is the
- * first. Presets that the level names
- * have to be among them as `presets/<name>.yaml`, those of the product too. Either a whole level, or all that is wrong
- * with its places.
+ * Compiles a level from files keyed by path, such as `level.yaml` or `my-level/level.yaml`. If there are
+ * several levels, the first is used. Every preset that the level uses, including built-in ones, must be
+ * present as `presets/<name>.yaml`. Returns the level, or all errors with their source locations.
  */
 export function compileLevelFiles(
   files: ReadonlyMap<string, Uint8Array>,
@@ -16,7 +15,7 @@ export function compileLevelFiles(
   return compileParsedLevel(parseLevelFiles(levelFilesIn(files, folder)));
 }
 
-/** The same for files that are parsed already. */
+/** Compiles a level whose files have already been parsed. */
 export function compileParsedLevel({
   sources,
   locate,

@@ -11,18 +11,18 @@ import {
   YAMLMap,
 } from 'yaml';
 
-/** As wide as the levels of the product. */
+/** Matches the line width of the built-in levels. */
 const LINE_WIDTH = 110;
 
 /**
- * Changes what stands at some keys of a YAML file; `undefined` removes it. All other keys of the file stay as their author
- * typed them, and comments stay everywhere.
+ * Sets the value at `path` in a YAML document, or deletes it if `value` is undefined. Comments and the
+ * formatting of other top-level keys are preserved.
  */
 export function editYaml(source: string, path: readonly (string | number)[], value: unknown): string {
   const text = source.replace(/\r\n?/g, '\n');
   const document = parseDocument(text, { schema: 'core' });
   const [key] = path;
-  if (key === undefined) throw new Error('What is to be changed has a key');
+  if (key === undefined) throw new Error('The path to edit must not be empty');
   const before = placesIn(document, text);
   if (!isMap(document.contents)) document.contents = document.createNode({}) as never;
   if (value === undefined) document.deleteIn(path);
@@ -38,7 +38,7 @@ export function editYaml(source: string, path: readonly (string | number)[], val
   return `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${written}`;
 }
 
-/** The new value with the comments of the old one. */
+/** Formats the new node and copies the old node's comments to it. */
 function replacing(old: unknown, node: Node): Node {
   laidOut(node);
   if (!isNode(old)) return node;
@@ -47,10 +47,10 @@ function replacing(old: unknown, node: Node): Node {
   return node;
 }
 
-/** Longest value that stands on one line with its key. */
+/** Maximum length of a value that is written on the same line as its key. */
 const SHORT = 90;
 
-/** Lays a value out as people do: what is short on one line, lists of longer things below each other. */
+/** Uses flow style for short collections and block style for the rest. Returns whether the node is inline. */
 function laidOut(node: unknown): boolean {
   if (!isCollection(node)) return true;
   const parts = node.items.map((item) => (isPair(item) ? item.value : item));
@@ -63,7 +63,7 @@ function laidOut(node: unknown): boolean {
 
 const keyOf = (pair: Pair): string => String(isScalar(pair.key) ? pair.key.value : pair.key);
 
-/** Where each key of the file begins and its value ends. Comments at the margin belong to the key below them. */
+/** Returns the text range of each top-level entry. An unindented comment belongs to the key below it. */
 function placesIn(
   document: Document,
   text: string,
@@ -81,7 +81,7 @@ function placesIn(
   );
 }
 
-/** A key with its value, and without the comment above it, which stands in the file already. */
+/** Serializes an entry without its leading comment, which is already in the file. */
 function pairText(pair: Pair): string {
   if (isScalar(pair.key)) {
     pair.key.commentBefore = null;

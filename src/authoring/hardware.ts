@@ -3,7 +3,7 @@ import { rows } from '#domain/selectors';
 import type { WrittenLevel } from '#levels';
 import { newDisks } from './workshop.ts';
 
-/** One change to `level.yaml`; `undefined` removes. */
+/** An edit to a level file. An undefined value deletes the entry. */
 export interface LevelEdit {
   readonly path: readonly (string | number)[];
   readonly value: unknown;
@@ -16,7 +16,9 @@ interface Parts {
   readonly computers: WrittenLevel['computers'];
 }
 
-/** What has to be changed in a level so that it begins with the hardware of this room. What has stayed keeps its line. */
+/**
+ * Returns the edits that make a level start with the hardware in `world`. Unchanged entries are left alone.
+ */
 export function hardwareEdits(world: World, level: WrittenLevel): readonly LevelEdit[] {
   const there = partsOf(level);
   const devices = rows(world, 'device');
@@ -52,7 +54,7 @@ function partsOf({ devices, cables = [], disks = [], computers }: WrittenLevel):
   return { devices, cables, disks, computers };
 }
 
-/** Removes from the end, so that the places before stay what they were; then adds. */
+/** Returns deletions, last to first so that indexes stay valid, followed by additions. */
 function changes<T>(
   key: string,
   list: readonly T[],

@@ -3,19 +3,19 @@ import { err, type Result } from '#kernel';
 import type { LevelSources, Locate } from '#levels';
 import { parseYaml, unreadFile, type YamlFile } from './parse-yaml.ts';
 
-/** Where the files of one level come from: a folder on a disk, a zip, the store of a browser. */
+/** Provides access to a level's files, which can be in a folder, a ZIP archive or browser storage. */
 export interface LevelFiles {
-  /** The files beside `level.yaml`, itself among them. */
+  /** The names of all files in the level's folder, including `level.yaml`. */
   readonly names: readonly string[];
-  /** A file of the level, or `presets/<name>.yaml`; undefined when there is none. */
+  /** Reads a level file or `presets/<name>.yaml`. Returns undefined if the file does not exist. */
   readonly read: (name: string) => Result<string, TextFault> | undefined;
-  /** The name under which people know the file. */
+  /** Returns the file name to show in error messages. */
   readonly shown: (name: string) => string;
 }
 
 /** The parsed files of a level, ready for `compileLevel`. */
 export interface ParsedLevel {
-  /** The text of each file that was read, by its name: "level.yaml", "presets/<name>.yaml". */
+  /** The text of each file that was read, keyed by name, such as "level.yaml" or "presets/<name>.yaml". */
   readonly texts: ReadonlyMap<string, string>;
   readonly sources: LevelSources;
   readonly locate: Locate;
@@ -23,8 +23,8 @@ export interface ParsedLevel {
 }
 
 /**
- * The files of the level in a folder, among files that are named by their paths. Presets are looked for in `presets`
- * beside that folder, then at the top.
+ * Creates a reader for the level in `folder`, given files keyed by path. Presets are looked up first in a
+ * sibling `presets` folder, then at the root.
  */
 export function levelFilesIn(files: ReadonlyMap<string, Uint8Array>, folder: string): LevelFiles {
   const beside = folder.replace(/[^/]+\/$/, '');
@@ -47,14 +47,17 @@ export function levelFilesIn(files: ReadonlyMap<string, Uint8Array>, folder: str
   };
 }
 
-/** The folders that hold a `level.yaml`, each with its last slash; the outermost first. */
+/** Returns the folders that contain a `level.yaml`, outermost first, each with a trailing slash. */
 export function levelFoldersIn(paths: readonly string[]): readonly string[] {
   const depth = (folder: string): number => folder.split('/').length;
   const folders = paths.flatMap((path) => /^(.*\/|)level\.ya?ml$/i.exec(path)?.[1] ?? []);
   return [...new Set(folders)].sort((a, b) => depth(a) - depth(b) || (a < b ? -1 : 1));
 }
 
-/** Parses the files of a level and the presets that it names. Absent ones stay undefined: the compiler says what is missing. */
+/**
+ * Parses a level's files and the presets it uses. Missing files are left undefined for the compiler to
+ * report.
+ */
 export function parseLevelFiles({ names, read, shown }: LevelFiles): ParsedLevel {
   const files = new Map<string, YamlFile>();
   const texts = new Map<string, string>();
@@ -96,7 +99,7 @@ export function parseLevelFiles({ names, read, shown }: LevelFiles): ParsedLevel
   return { texts, sources, locate, problems: [...files.values()].flatMap((file) => file.problems) };
 }
 
-/** The presets that a level names, as far as they are names. */
+/** Returns the preset names that a level lists, ignoring malformed entries. */
 function presetNames(level: unknown): readonly string[] {
   const past = isRecord(level) ? level.past : undefined;
   const names: unknown = isRecord(past) ? past.presets : undefined;

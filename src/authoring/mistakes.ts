@@ -4,7 +4,7 @@ import { createSession, runScript, type Session } from '#session';
 import type { LevelEdit } from './hardware.ts';
 import { solutionFrom } from './recording.ts';
 
-/** One entry of `blunders.yaml`, and how its run ended. */
+/** An entry in `blunders.yaml`: a faulty run and its expected result. */
 interface Mistake {
   readonly id: string;
   readonly leaveOut?: readonly string[];
@@ -13,8 +13,8 @@ interface Mistake {
 }
 
 /**
- * A run with a mistake in it, as an entry of `blunders.yaml`: everything of the solution is left out, and what was played
- * comes instead. So each step of the solution needs a name; the edits give one to those without.
+ * Converts a played session into a `blunders.yaml` entry that replaces the entire solution with the recorded
+ * steps. Steps can only be omitted by name, so `solutionEdits` assigns a name to each unnamed solution step.
  */
 export function mistakeFrom(
   session: Session,
@@ -37,7 +37,9 @@ export function mistakeFrom(
   };
 }
 
-/** How often and for how many seconds the users are cut off, from bad to worse. The cluster does not notice a short time. */
+/**
+ * Disconnection patterns to try, in increasing severity. The cluster does not detect brief disconnections.
+ */
 const CUTS = [
   { times: 1, seconds: 3 },
   { times: 3, seconds: 3 },
@@ -49,15 +51,16 @@ const CUTS = [
 const SEEDS = [1, 2, 3] as const;
 
 /**
- * Looks for mistakes that still win, with silver and with bronze: somebody pulls the network cable of a server, or the plug
- * of the switch that leads to the users, and puts it back after a while. Finds none where nobody has mail yet when the level
- * begins.
+ * Searches for faulty runs that still complete the level, one with silver and one with bronze. Each
+ * temporarily unplugs a server's network cable or a LAN switch's power cord. Returns none if no users have
+ * mailbox access when the level starts.
  */
 export function findMistakes(level: ProvableLevel): readonly Mistake[] {
   const found = new Map<Medal, Mistake>();
   for (const { cableKind, from, to } of cablesOfUsers(level)) {
     for (const { times, seconds } of CUTS) {
-      // A whole minute apart, each meets the polls of the cluster as the first did.
+      // Start the disconnections exactly one minute apart so that all have the same timing relative to
+      // cluster polling.
       const steps = Array.from({ length: times }).flatMap((_, index): readonly WrittenStep[] => [
         { wait: index === 0 ? '60s' : `${60 - seconds}s`, do: { type: 'disconnectCable', port: from } },
         { wait: `${seconds}s`, do: { type: 'connectCable', cableKind, from, to } },
@@ -73,7 +76,7 @@ export function findMistakes(level: ProvableLevel): readonly Mistake[] {
   return [...found.values()];
 }
 
-/** The network cables between servers and switches, then the feeds of switches. */
+/** Returns the server-to-switch network cables, followed by the switches' power cords. */
 function cablesOfUsers({ setup }: CompiledLevel): CompiledLevel['setup']['cables'] {
   const kindOf = new Map(setup.devices.map(({ name, deviceKind }) => [name, deviceKind]));
   const kindAt = (port: string) => kindOf.get(port.split('/')[0] ?? '');
@@ -87,7 +90,10 @@ function cablesOfUsers({ setup }: CompiledLevel): CompiledLevel['setup']['cables
   ];
 }
 
-/** The medal that the solution wins after these steps; null when it loses, or wins another one on another seed. */
+/**
+ * Returns the medal that the solution earns after `steps`, or null if the run fails or the medal varies by
+ * seed.
+ */
 function medalWith(level: ProvableLevel, steps: readonly WrittenStep[]): Medal | null {
   const errors = new LevelErrors(() => ({ file: '', line: 1, column: 1 }));
   const first = compileSteps([...steps], [], errors);

@@ -1,10 +1,10 @@
-/** A level from nothing: a switch with the way to the users, the domain controller, one server, and power. */
+/** Returns the files for a blank level with an uplinked switch, a domain controller, one server and power. */
 export function newLevelFiles(id: string): Readonly<Record<string, string>> {
   const text = ['title: ""', 'summary: ""', 'briefing: []', 'objectives: {}', 'lessons: []', ''].join('\n');
   return {
     'level.yaml': `id: ${id}${ROOM}`,
-    'solution.yaml': '# What wins the level.\nsteps: []\n',
-    'blunders.yaml': '# Mistakes that people make, and what must come of them.\nblunders: []\n',
+    'solution.yaml': '# Reference solution: the steps that complete the level.\nsteps: []\n',
+    'blunders.yaml': '# Faulty runs: common mistakes and their expected results.\nblunders: []\n',
     'text.en.yaml': text,
     'text.de.yaml': text,
   };

@@ -4,25 +4,25 @@ import type { LevelError, LevelErrorCode, LevelPath, Place } from '#levels';
 import type { YamlFault, YamlKind } from './yaml-fault.ts';
 import { keyText, readValues } from './yaml-values.ts';
 
-/** One parsed YAML file with the means to find its values again. */
+/** A parsed YAML file that can map values back to source locations. */
 export interface YamlFile {
-  /** As it is shown: relative to the working folder, with slashes. */
+  /** The display path, relative to the working directory and with forward slashes. */
   readonly file: string;
   readonly value: unknown;
-  /** What keeps it from being read as it was meant; empty when there is nothing. */
+  /** Errors that prevent the file from being used. */
   readonly problems: readonly LevelError[];
   /** Likely mistakes that do not prevent the file from being used. */
   readonly warnings: readonly LevelError[];
-  /** Where the value at these keys stands; the nearest thing around it when it does not exist. */
+  /** Returns the source location of the value at a path, or of its nearest existing ancestor. */
   readonly locate: (steps: LevelPath) => Place;
 }
 
-/** More of them at once help nobody. */
+/** Limits the errors reported per file, to keep the output readable. */
 const MOST_PROBLEMS = 10;
 
 const ambiguities: readonly LevelErrorCode[] = ['yaml.comment', 'yaml.thousands', 'yaml.anchor'];
 
-/** A file that could not even be parsed. */
+/** Returns a placeholder for a file that could not be read or parsed, containing only the error. */
 export function unreadFile(file: string, fault: Omit<YamlFault, 'offset'> & Omit<Place, 'file'>): YamlFile {
   const { line, column, code, params } = fault;
   const place = { file, line, column };
@@ -35,7 +35,7 @@ export function unreadFile(file: string, fault: Omit<YamlFault, 'offset'> & Omit
   };
 }
 
-/** Parses YAML text. What YAML would read otherwise than people mean it is a problem with a place, not a surprise. */
+/** Parses YAML text. Also reports valid YAML that probably does not mean what the author intended. */
 export function parseYaml(source: string, file: string, kind: YamlKind = 'names'): YamlFile {
   const text = tidy(source, kind);
   const tooMuch = sizeFault(text.length, yamlLimits) ?? nestingFault(text, yamlLimits.depth);
@@ -43,7 +43,7 @@ export function parseYaml(source: string, file: string, kind: YamlKind = 'names'
   const counter = new LineCounter();
   const document = parseQuickly(text, {
     lineCounter: counter,
-    // Both are ours: the parser compares each key with all others, and takes 01 for 1.
+    // We check for duplicate keys ourselves. The parser's check is quadratic and treats 01 and 1 as equal.
     uniqueKeys: false,
     stringKeys: true,
     prettyErrors: false,
@@ -67,9 +67,12 @@ export function parseYaml(source: string, file: string, kind: YamlKind = 'names'
   return { file, value, problems, warnings, locate: (steps) => placeAt(find(steps)) };
 }
 
-/** The parser makes an error of each stumble. Their stacks, which nobody reads, would take most of its time and memory. */
+/**
+ * Parses with stack traces disabled. The parser creates an Error for each problem, and the unused stacks
+ * would dominate its time and memory.
+ */
 function parseQuickly(...given: Parameters<typeof parseDocument>): Document {
-  // Only some engines have it.
+  // Not every JavaScript engine supports stackTraceLimit.
   const errors = Error as { stackTraceLimit?: unknown };
   const { stackTraceLimit } = errors;
   errors.stackTraceLimit = 0;
@@ -81,8 +84,8 @@ function parseQuickly(...given: Parameters<typeof parseDocument>): Document {
 }
 
 /**
- * One kind of line end, and spaces for what only looks like one. In names no other space is ever meant; in prose it is
- * one where YAML wants a space, at the beginning of a line and after its key. Places stay the same.
+ * Normalizes line endings and replaces nonbreaking spaces, preserving line and column numbers. In files that
+ * contain prose, only spaces in the indentation or directly after a key are replaced.
  */
 function tidy(source: string, kind: YamlKind): string {
   const text = source.replace(/\r\n?/g, '\n');
@@ -91,7 +94,9 @@ function tidy(source: string, kind: YamlKind): string {
   return text.includes('\u00a0') ? text.replace(syntax, (start) => start.replaceAll('\u00a0', ' ')) : text;
 }
 
-/** Letters that an editor has lost already, and those that no text has. */
+/**
+ * Reports the first control character or U+FFFD (a sign of encoding damage). Returns null if there is none.
+ */
 function lostLetters(text: string): readonly YamlFault[] | null {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
   const found = /[\0-\x08\x0b-\x1f\x7f-\x84\x86-\x9f\ufeff\ufffd]/.exec(text);
@@ -111,7 +116,7 @@ const codes: Readonly<Record<string, LevelErrorCode>> = {
   MULTIPLE_DOCS: 'yaml.documents',
 };
 
-/** The first one: after a slip the parser stumbles over what follows. */
+/** Returns only the first syntax error, because later ones are usually caused by it. */
 function syntaxFaults({ errors, warnings }: Document, text: string): readonly YamlFault[] {
   return [...errors.slice(0, 1), ...warnings].slice(0, 1).map(({ pos: [offset], code, message }) => {
     const start = text.lastIndexOf('\n', offset - 1) + 1;
@@ -123,7 +128,9 @@ function syntaxFaults({ errors, warnings }: Document, text: string): readonly Ya
   });
 }
 
-/** Finds the offset of what stands at some keys; an unknown key itself is found by its own place, not by its value's. */
+/**
+ * Creates a function that maps a path to a text offset. For a map entry, it returns the offset of the key.
+ */
 function finder(document: Document): (steps: LevelPath) => number {
   const known = new WeakMap<object, ReadonlyMap<string, Pair>>();
   const pairOf = (map: { readonly items: readonly Pair[] }, key: string): Pair | undefined => {

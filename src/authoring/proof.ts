@@ -1,6 +1,6 @@
 import type { Reason } from '#domain';
 
-/** What a proof can find. `levels-schema:proof.<code>` has the text. */
+/** The problems that level validation can report. Their messages are in `levels-schema:proof.<code>`. */
 export const proofCodes = [
   'invariant',
   'pastRefused',
@@ -22,41 +22,38 @@ export const proofCodes = [
   'noMedal',
 ] as const;
 
-/** A code of the list. */
 export type ProofCode = (typeof proofCodes)[number];
 
-/** One thing that a proof has found, and in which run. */
+/** A problem found by level validation, and the run in which it occurred. */
 export interface Finding {
   readonly code: ProofCode;
   readonly params: Readonly<Record<string, string | number>>;
-  /** Null where it is about all runs together. */
+  /** Null if the finding applies to the runs as a whole. */
   readonly seed: number | null;
-  /** The blunder that was played; null for the solution, and for nobody at the keyboard. */
+  /** The ID of the faulty run. Null for the reference solution and for the run without any commands. */
   readonly blunder: string | null;
-  /** Why the engine refused a step. */
+  /** The reason the engine rejected a step. */
   readonly because?: Reason;
 }
 
-/** What was found. */
 export interface Proof {
-  /** What is not as it must be; empty when the level is proved. */
+  /** Validation errors. Empty if the level is valid. */
   readonly faults: readonly Finding[];
-  /** Medals better than the level expects: nobody is treated unfairly, but the author wants to know. */
+  /** Warnings about runs that earn a better medal than expected. These do not disadvantage the trainee. */
   readonly remarks: readonly Finding[];
 }
 
-/** How thorough a proof is. */
+/** Controls how many seeds are validated. */
 export interface ProofOptions {
-  /** Seeds on which the solution must win, from 1 on. */
+  /** The solution must complete the level on seeds 1 through this number. */
   readonly seeds: number;
-  /** Seeds on which invariants are checked after every instant and each blunder must get its verdict. */
+  /** The number of seeds on which faulty runs are tested and invariants are checked after every time step. */
   readonly deepSeeds: number;
 }
 
-/** How thoroughly a level is proved where nobody asks for another number of seeds. */
 export const usualProof: ProofOptions = { seeds: 25, deepSeeds: 3 };
 
-/** How many of the runs of a proof are played. */
+/** The number of completed validation runs (`done`) and the total (`of`). */
 export interface ProofProgress {
   readonly done: number;
   readonly of: number;

@@ -5,21 +5,23 @@ import { pastFaults } from './check-past.ts';
 import type { Finding, Proof, ProofCode, ProofOptions, ProofProgress } from './proof.ts';
 import { watchSteps } from './prove-steps.ts';
 
-/** Medals from the worst to the best. */
+/** Ordered from worst to best. */
 const medals: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
 
 const isBetter = (medal: Medal, other: Medal): boolean => medals.indexOf(medal) > medals.indexOf(other);
 
-/** What the runs of a level have shown so far. */
+/** Results accumulated across the validation runs. */
 interface Seen {
   readonly medals: Set<Medal>;
-  /** Medals of blunders that won and were not expected to get just this one. */
+  /**
+   * Medals earned by faulty runs that were expected to complete the level, but not with that specific medal.
+   */
   readonly unexpected: Set<Medal>;
   readonly faults: Finding[];
   readonly remarks: Finding[];
 }
 
-/** Adds a finding about one run. */
+/** Records a finding for the current run. */
 type Say = (code: ProofCode, params?: Finding['params'], because?: Finding['because']) => void;
 
 interface Played {
@@ -27,7 +29,7 @@ interface Played {
   readonly run: ScriptRun;
 }
 
-/** Proves a level at one go, see {@link proving}. */
+/** Runs {@link validateLevelIncrementally} to completion. */
 export function proveLevel(level: ProvableLevel, options: ProofOptions): Proof {
   const runs = proving(level, options);
   let step = runs.next();
@@ -36,9 +38,9 @@ export function proveLevel(level: ProvableLevel, options: ProofOptions): Proof {
 }
 
 /**
- * Plays a level until it is known to be fair: the solution wins on every seed with gold, doing nothing loses, each
- * blunder gets its stated verdict, every medal is reached by some run, and no invariant is ever broken. Rests after each
- * run.
+ * Validates a level by playing it, and yields progress after each run. Checks that the solution earns gold on
+ * every seed, that doing nothing fails, that each faulty run has its expected result, that every medal is
+ * attainable and that no invariant is violated.
  */
 export function* proving(
   level: ProvableLevel,
@@ -64,7 +66,8 @@ export function* proving(
       proveBlunder(level, blunder, seed, seen);
       yield { done: ++done, of };
     }
-  // What a mistake costs is another share of the floor in each case.
+  // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
+  // variant.
   const wanted = level.twists === undefined ? medals.filter((one) => one !== 'none') : [];
   for (const medal of wanted.filter((one) => !seen.medals.has(one))) {
     const gotBetter = [...seen.unexpected].some((other) => isBetter(other, medal));
@@ -73,7 +76,10 @@ export function* proving(
   return { faults: seen.faults, remarks: seen.remarks };
 }
 
-/** The first seeds, or the first that draw a twist. */
+/**
+ * Returns the first `count` seeds that select the variant, or simply the first `count` seeds if none is
+ * given.
+ */
 function seedsWith(level: CompiledLevel, twist: string | undefined, count: number): readonly number[] {
   const found: number[] = [];
   for (let seed = 1; found.length < count && seed <= MOST_SEEDS; seed++)
@@ -87,7 +93,7 @@ function sayer(list: Finding[], seed: number | null, blunder: string | null = nu
   };
 }
 
-/** What was done before the level must be possible on every seed; without that nothing can be played. */
+/** Checks that the setup steps succeed on every seed. Otherwise, the level cannot be played at all. */
 function provePast(level: CompiledLevel, seeds: number): readonly Finding[] {
   const faults: Finding[] = [];
   const codes = {
@@ -144,12 +150,15 @@ function proveBlunder(level: CompiledLevel, blunder: Blunder, seed: number, seen
   }
 }
 
-/** Among so many seeds each twist is drawn. */
+/** The search limit, which is large enough for every variant to be selected. */
 const MOST_SEEDS = 1000;
-/** More of them at once help nobody. */
+/** Limits the violations reported per run, to keep the output readable. */
 const MOST_BROKEN = 20;
 
-/** Plays a script. `onBroken` hears of invariants after every instant, `onStep` of steps that mislead. */
+/**
+ * Plays a script. `onViolation` reports invariant violations after each time step, and `onStep` reports
+ * misleading objective steps.
+ */
 function playOnce(
   level: CompiledLevel,
   seed: number,

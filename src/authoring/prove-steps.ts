@@ -3,8 +3,8 @@ import type { CompiledLevel } from '#levels';
 import type { Session } from '#session';
 
 /**
- * Watches a run of the solution for steps that mislead: one that is still open when its objective is met, or that was
- * done before anybody did anything.
+ * Reports misleading objective steps while the solution runs: steps that are already complete at the start,
+ * and steps that are still incomplete when their objective is met.
  */
 export function watchSteps(
   level: CompiledLevel,

@@ -3,10 +3,12 @@ import { members, rows } from '#domain/selectors';
 import type { WrittenStep } from '#levels';
 import type { Session } from '#session';
 
-/** How long a recorded step waits until it is possible: on another seed things take longer. */
+/**
+ * How long a recorded step waits for its command to become valid. Operations can take longer on other seeds.
+ */
 const PATIENCE = '30m';
 
-/** What was done in a run, as the steps of a script that holds on every seed. */
+/** Converts a session's commands into solution steps that do not depend on the seed. */
 export function solutionFrom(session: Session): readonly WrittenStep[] {
   const { world } = session.frame();
   const metBefore = objectivesMet(world);
@@ -20,7 +22,7 @@ export function solutionFrom(session: Session): readonly WrittenStep[] {
     const wait = isStruck ? at - struckAt(world, at) : met === undefined ? at - since : 0;
     return {
       name: 'solution',
-      // A step with a name that only the fault gives waits for the fault by itself.
+      // A step that uses a fault placeholder automatically waits for the fault.
       ...(isStruck ? {} : waitOf(wait)),
       ...(met === undefined ? {} : { untilObjective: met }),
       patience: isStruck ? '8h' : PATIENCE,
@@ -29,7 +31,10 @@ export function solutionFrom(session: Session): readonly WrittenStep[] {
   });
 }
 
-/** The objective that was met last between a command and the one before, by the number of the command. One that it met itself comes after it. */
+/**
+ * Maps each command's sequence number to the last objective met since the previous command. An objective that
+ * a command completes is attributed to the next command.
+ */
 function objectivesMet({ events }: World): ReadonlyMap<number, string> {
   const found = new Map<number, string>();
   let met: string | null = null;
@@ -43,7 +48,7 @@ function objectivesMet({ events }: World): ReadonlyMap<number, string> {
   return found;
 }
 
-/** What was done to reach the start of a level, as steps of its past, and how long all of it lasts. */
+/** Converts a session's commands into setup steps, and returns them with the total setup duration. */
 export function pastFrom(session: Session): {
   readonly steps: readonly WrittenStep[];
   readonly lasts: string;
@@ -61,10 +66,10 @@ export function pastFrom(session: Session): {
   return { steps, lasts: spanOf(minutes * 60) };
 }
 
-/** On another seed the last work may take longer. */
+/** Extra time, because the last job can take longer on other seeds. */
 const REST_MINUTES = 15;
 
-/** Seconds as a level has them: `1h30m`. */
+/** Formats seconds as a level file duration, such as `1h30m`. */
 function spanOf(seconds: number): string {
   const parts = { h: Math.floor(seconds / 3600), m: Math.floor(seconds / 60) % 60, s: seconds % 60 };
   return Object.entries(parts)
@@ -76,7 +81,7 @@ function waitOf(ms: number): { readonly wait?: string } {
   return ms <= 0 ? {} : { wait: spanOf(Math.ceil(ms / 1000)) };
 }
 
-/** The newest fault that has struck by then. */
+/** Returns the most recent fault that occurred at or before `at`. */
 function newestFault(world: World, at: number) {
   return rows(world, 'fault')
     .filter(({ strikesAt, hit }) => hit !== null && strikesAt !== null && strikesAt <= at)
@@ -86,7 +91,10 @@ function newestFault(world: World, at: number) {
 
 const struckAt = (world: World, at: number): number => Number(newestFault(world, at)?.strikesAt ?? 0);
 
-/** The command with `{hit}` and `{survivor}` for what another seed would choose; the same one when it names neither. */
+/**
+ * Replaces seed-dependent device names with `{hit}` and `{survivor}`. Returns the same object if nothing
+ * changes.
+ */
 function withoutNames(command: Command, world: World, at: number): Command {
   const hit = newestFault(world, at)?.hit;
   if (hit === undefined || hit === null) return command;

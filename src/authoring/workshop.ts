@@ -15,22 +15,21 @@ import { checkPast } from './check-past.ts';
 import type { ParsedLevel } from './level-files.ts';
 
 /**
- * Rooms in which a level is made: its hardware is put up and wired, its start is reached by playing, its solution is
- * played.
+ * The level editor's play modes: `build` installs and cables hardware, `start` records the setup steps, and
+ * `solve` records the solution.
  */
 export const workshops = ['build', 'start', 'solve'] as const;
 
-/** One of the rooms. */
 export type Workshop = (typeof workshops)[number];
 
-/** Racks of the workshop are at least so high. */
+/** Minimum rack height in build mode. */
 const RACK_UNITS = 24;
-/** Longer than anybody works at a level in one go; a save holds thirty days. */
+/** Longer than any editing session, but within the 30-day limit for saves. */
 const DEADLINE = '480h';
-/** Put up by the level itself, not by whoever plays it. */
+/** Models that can only be added in the level file, not from the parts shelf. */
 const NOT_ON_SHELF: readonly DeviceModelName[] = ['server-1u', 'server-2u-pci'];
 
-/** Nobody can meet it and nothing interferes, so that a workshop never closes. */
+/** Overrides that keep the run going indefinitely: an unreachable objective and no interference. */
 const endless = {
   twists: undefined,
   colleagues: [],
@@ -46,7 +45,10 @@ const endless = {
   ],
 } as const;
 
-/** The room of a level that is not finished; `text` is what the trainee's briefing says there. */
+/**
+ * Compiles an unfinished level so that its author can play it in the given mode. `text` supplies the
+ * briefing.
+ */
 export function openWorkshop(
   workshop: Workshop,
   { sources, locate, problems }: ParsedLevel,
@@ -70,12 +72,15 @@ export function openWorkshop(
   return ok({ ...playable, reference: [] });
 }
 
-/** The level before its first instant, with every console and without an end. */
+/** Returns the level in its starting state, with every console enabled and no way to complete it. */
 function startSite({ shelf: _, ...level }: WrittenLevel): unknown {
   return { ...level, ...endless, deadline: DEADLINE, tools: consoleIds };
 }
 
-/** The room with its hardware alone, and a shelf with more. What can be taken out was taken from there. */
+/**
+ * Returns a hardware-only level with a full parts shelf. Setup steps install the removable devices from the
+ * shelf.
+ */
 function buildingSite(level: WrittenLevel): unknown {
   const isFixed = fixedIn(level);
   const fixed = level.devices.filter(({ name }) => isFixed(name));
@@ -115,10 +120,13 @@ function buildingSite(level: WrittenLevel): unknown {
   };
 }
 
-/** What an array from the shelf comes with: a quorum disk and one for mail. */
+/** Disk sizes for a storage array from the parts shelf: one quorum disk and one data disk. */
 export const newDisks = ['1GB', '100GB'] as const;
 
-/** Without the domain controller, a first server and something in each rack there is no room. */
+/**
+ * Returns a predicate for devices that cannot be removed: the domain controller, the first server and one
+ * device per rack.
+ */
 function fixedIn({ devices, computers, directory }: WrittenLevel): (name: string) => boolean {
   const oneOfEach = new Map(devices.map(({ rack, name }) => [rack, name]));
   const fixed = [directory.controller, computers[0]?.device, ...oneOfEach.values()].map((name) =>
@@ -127,7 +135,7 @@ function fixedIn({ devices, computers, directory }: WrittenLevel): (name: string
   return (name) => fixed.includes(name.toLowerCase());
 }
 
-/** Texts of a level to which some are still missing. */
+/** Fills in missing level text with defaults. */
 function completed(
   texts: ParsedLevel['sources']['text'],
   { objectives }: WrittenLevel,

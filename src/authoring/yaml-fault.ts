@@ -1,6 +1,6 @@
 import type { LevelErrorCode } from '#levels';
 
-/** Something in a file that is not what its author means, at an offset. */
+/** An error or likely mistake at an offset in a YAML file. */
 export interface YamlFault {
   readonly offset: number;
   readonly code: LevelErrorCode;
@@ -8,7 +8,9 @@ export interface YamlFault {
 }
 
 /**
- * `names`: levels, cases and commands, which the engine compares. `prose`: texts that are shown as they were typed.
- * `mixed`: lessons, which contain both. Valid YAML that may not mean what its author intended is only a warning there.
+ * The kind of content in a YAML file.
+ * `names`: levels, test scenarios and commands, whose values the engine compares.
+ * `prose`: text that is displayed as written.
+ * `mixed`: lesson files, which contain both. Valid but suspicious YAML produces only a warning in these.
  */
 export type YamlKind = 'names' | 'prose' | 'mixed';

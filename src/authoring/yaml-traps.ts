@@ -1,16 +1,16 @@
 import { isScalar, type Pair, type Scalar } from 'yaml';
 import type { YamlFault, YamlKind } from './yaml-fault.ts';
 
-/** A point between thousands, as in German: YAML reads 1.000 as 1. */
+/** Matches German thousands separators. YAML parses 1.000 as 1. */
 const thousands = /^[-+]?[1-9]\d{0,2}(?:\.\d{3})+$/;
 const typographic = /^[“”„‟«»‘’‚‹›].*[“”‟«»‘’‹›]$/s;
 
-/** A value without quotes of its own that YAML understands otherwise than its author. */
+/** Detects an unquoted scalar that YAML parses differently from what the author probably intended. */
 export function scalarFault(node: Scalar, text: string, kind: YamlKind): YamlFault | null {
   const { value, source = '', type, range } = node;
   if (type !== 'PLAIN' || !range) return null;
   const [offset, end] = range;
-  // `title: #1` is a title without a value.
+  // In `title: #1`, the value is parsed as a comment.
   const lost = source === '' && /^#\S[^\n]*/.exec(text.slice(offset, offset + 60));
   if (lost) return { offset, code: 'yaml.comment', params: { lost: lost[0] } };
   if (typeof value === 'number') {
@@ -23,7 +23,10 @@ export function scalarFault(node: Scalar, text: string, kind: YamlKind): YamlFau
   return commentFault(text, end, kind);
 }
 
-/** A comment has a space after its `#` or two before it, after prose both; anything else may be part of the value. */
+/**
+ * Detects a `#` that may have truncated a value. An intentional comment needs a space after the `#` or two
+ * spaces before it. In prose files, it needs both.
+ */
 function commentFault(text: string, end: number, kind: YamlKind): YamlFault | null {
   const comment = /([ \t]+)#(.?)[^\n]{0,40}/y;
   comment.lastIndex = end;
@@ -34,21 +37,21 @@ function commentFault(text: string, end: number, kind: YamlKind): YamlFault | nu
   return { offset: end + length, code: 'yaml.comment', params: { lost: lost.trim() } };
 }
 
-/** `{ users: 1,000 }` are two keys. */
+/** Detects a number split by a comma in a map. YAML parses `{ users: 1,000 }` as two keys. */
 export function pairFault({ key, value }: Pair, before: Pair | null, text: string): YamlFault | null {
   if (!isScalar(key) || !key.range || before === null || !/^\d/.test(key.source ?? '')) return null;
   const isEmpty = value === null || (isScalar(value) && value.value === null);
   return isEmpty && isComma(text, key.range[0]) ? commaFault(before.value, key, text) : null;
 }
 
-/** `[1,5GB]` are two values. */
+/** Detects a number split by a comma in a list. YAML parses `[1,5GB]` as two values. */
 export function listFault(item: unknown, before: unknown, text: string): YamlFault | null {
   if (!isScalar(item) || !item.range || !isScalar(before) || typeof before.value !== 'number') return null;
   const isRest = /^(?:\d+[A-Za-z]+|0\d\d)$/.test(item.source ?? '');
   return isRest && isComma(text, item.range[0]) ? commaFault(before, item, text) : null;
 }
 
-/** Whether a comma between two digits stands before the offset. */
+/** Whether the offset is directly preceded by a digit and a comma. */
 function isComma(text: string, offset: number): boolean {
   return text[offset - 1] === ',' && /\d/.test(text[offset - 2] ?? '');
 }
@@ -59,7 +62,7 @@ function commaFault(before: unknown, { range }: Scalar, text: string): YamlFault
   return { offset, code: 'yaml.comma', params: { found: text.slice(offset, range[1]) } };
 }
 
-/** Where the `&name` stands that was taken from a value. */
+/** Returns the offset of the `&name` anchor that precedes the value at `offset`. */
 export function lostStart(text: string, offset: number, name: string): number {
   const start = text.lastIndexOf(`&${name}`, offset);
   return start === -1 ? offset : start;

@@ -13,10 +13,10 @@ import { yamlLimits } from '#files';
 import type { YamlFault, YamlKind } from './yaml-fault.ts';
 import { listFault, lostStart, pairFault, scalarFault } from './yaml-traps.ts';
 
-/** Values that aliases may repeat; a few nested ones would stand for more than any memory holds. */
+/** Limits alias expansion, because a few nested aliases could otherwise exhaust memory. */
 const MOST_REPEATED = 10_000;
 
-/** The plain value of a document, and all that YAML reads otherwise than people mean it. */
+/** Converts a YAML document to plain values and collects errors and likely mistakes. */
 export function readValues(
   document: Document,
   text: string,
@@ -31,7 +31,7 @@ export function readValues(
 interface Anchored {
   readonly offset: number;
   readonly value: unknown;
-  /** Values in it, itself among them. */
+  /** The number of nodes in the value, including its root. */
   readonly size: number;
   readonly isScalar: boolean;
   isUsed: boolean;
@@ -66,7 +66,10 @@ class ValueReader {
     return value;
   }
 
-  /** A value such as `&Co` that nothing refers to has lost its first word. */
+  /**
+   * Reports unused scalar anchors. These are usually text, such as `&Co`, whose first word was parsed as an
+   * anchor.
+   */
   unusedAnchors(): readonly YamlFault[] {
     return this.#all
       .filter(({ isScalar, isUsed }) => isScalar && !isUsed)
@@ -105,7 +108,7 @@ class ValueReader {
       entries.set(key, this.read(pair.value, depth + 1));
       before = pair;
     }
-    // Unlike an assignment this makes `__proto__` a key like any other.
+    // Unlike assignment, this treats `__proto__` as an ordinary key.
     return Object.fromEntries(entries);
   }
 
@@ -118,7 +121,7 @@ class ValueReader {
 
   #repeat(name: string, offset: number): unknown {
     const anchored = this.#anchors.get(name);
-    // Within itself it has no value yet.
+    // The anchor is unknown, or the alias is inside the value that it refers to.
     if (anchored === undefined) {
       this.#report({ offset, code: 'yaml.alias', params: {} });
       return null;
@@ -136,7 +139,7 @@ class ValueReader {
   }
 }
 
-/** A key as it was typed, with accents as people see them. */
+/** Returns a map key as a Unicode-normalized string. */
 export function keyText(key: unknown): string {
   return String(isScalar(key) ? key.value : key).normalize();
 }

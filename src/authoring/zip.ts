@@ -3,15 +3,18 @@ import { sizeFault, yamlLimits, zipLimits } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 
-/** A course has some dozens of levels with five files each. */
+/** Enough for a course of several dozen levels with five files each. */
 export const MOST_FILES = 500;
 
-/** Whether a file can belong to a level: what else lies in a folder is left alone. */
+/** Whether the path is a YAML file, excluding hidden files and macOS metadata. */
 export function isLevelFile(path: string): boolean {
   return /(?:^|\/)[^/.][^/]*\.ya?ml$/i.test(path) && !/(?:^|\/)(?:__MACOSX|\.[^/]*)\//.test(path);
 }
 
-/** The YAML files of a zip by their paths. What is too large or too much is refused before it is unpacked. */
+/**
+ * Extracts the YAML files from a ZIP archive, keyed by path. Size and count limits are checked before
+ * extraction.
+ */
 export function readLevelZip(
   name: string,
   bytes: Uint8Array,
@@ -39,15 +42,15 @@ export function readLevelZip(
   }
 }
 
-/** More files than anybody has who chose the folder that he meant. */
+/** Creates the error for exceeding the file limit, which usually means that the wrong folder was selected. */
 export function tooMany(name: string): LevelError {
   return { file: name, line: 1, column: 1, path: '', code: 'file.many', params: { limit: MOST_FILES } };
 }
 
-/** A zip with texts by their paths. */
+/** Creates a ZIP archive from text files keyed by path. */
 export function writeLevelZip(files: ReadonlyMap<string, string>): Uint8Array<ArrayBuffer> {
   return new Uint8Array(zipSync(Object.fromEntries([...files].map(([path, text]) => [path, strToU8(text)]))));
 }
 
-/** Some programs of Windows write the paths in a zip with backslashes. */
+/** Some Windows programs write ZIP paths with backslashes. */
 const pathOf = (name: string): string => name.replaceAll('\\', '/');

@@ -1,6 +1,9 @@
 import { err, ok, type Result } from '#kernel';
 
-/** What keeps a file from being read, and where. `levels-schema:error.<code>` has the message and the remedy. */
+/**
+ * An error that prevents a file from being read. Its message and suggested fix are in
+ * `levels-schema:error.<code>`.
+ */
 export interface TextFault {
   readonly line: number;
   readonly column: number;
@@ -11,8 +14,8 @@ export interface TextFault {
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
 /**
- * Text of a file as editors, Windows and spreadsheets save it: UTF-8, UTF-16 with and without a byte-order mark, and
- * Windows-1252 where no other code page would give another text. Whatever else is refused, so no letter is ever guessed.
+ * Decodes UTF-8, UTF-16 with or without a byte-order mark, and unambiguous Windows-1252. Anything else is
+ * rejected rather than guessed.
  */
 export function decodeText(bytes: Uint8Array): Result<string, TextFault> {
   const encoding = encodingOf(bytes);
@@ -21,7 +24,10 @@ export function decodeText(bytes: Uint8Array): Result<string, TextFault> {
   return encoding === 'utf-8' ? decodeWestern(bytes) : refuse(1, 1, 'UTF-16');
 }
 
-/** By the byte-order mark, or by the zero beside the first letter, which in our formats is an ASCII one. */
+/**
+ * Detects the encoding from the byte-order mark, or from a zero byte in the first character, which is ASCII
+ * in all our formats.
+ */
 function encodingOf([first, second, third, fourth]: Uint8Array): Encoding {
   const isWide = third === 0 && fourth === 0;
   if (first === 0xff && second === 0xfe && !isWide) return 'utf-16le';
@@ -38,7 +44,7 @@ function strictly(bytes: Uint8Array, encoding: Encoding): string | null {
   }
 }
 
-/** Bytes that mean the same in the code pages of Western and Central Europe. */
+/** Bytes that decode identically in the Western and Central European code pages. */
 const western: ReadonlyMap<number, string> = new Map([
   ...([0x80, 0x82, 0x84, 0x85, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97] as const).map(
     (byte, index) => [byte, '€‚„…‘’“”–—'.charAt(index)] as const,
@@ -46,7 +52,7 @@ const western: ReadonlyMap<number, string> = new Map([
   ...[...'\u00a0§«°»ÄÉÖÜßäéöü'].map((letter) => [letter.charCodeAt(0), letter] as const),
 ]);
 
-/** Marks where no text has them: then the bytes are letters of DOS or of an old Mac. */
+/** Matches symbols in implausible positions, which indicate a DOS or classic Mac encoding. */
 const misplaced = /[€§”…]\p{L}|\p{L}[€§„‚]|„[^“”]*$/u;
 
 function decodeWestern(bytes: Uint8Array): Result<string, TextFault> {

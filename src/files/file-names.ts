@@ -1,7 +1,10 @@
-/** A file name without the differences that mean nothing to its author: letter case, and `.yml` for `.yaml`. */
+/** Normalizes a file name for comparison by lowercasing it and replacing `.yml` with `.yaml`. */
 export const normalFileName = (name: string): string => name.toLowerCase().replace(/\.yml$/, '.yaml');
 
-/** The entry of `names` that stands for `wanted`. An exact match takes precedence. */
+/**
+ * Finds `wanted` in `names`, ignoring case and the spelling of the YAML extension. An exact match takes
+ * precedence.
+ */
 export function findFileName(names: readonly string[], wanted: string): string | undefined {
   if (names.includes(wanted)) return wanted;
   return names.find((name) => normalFileName(name) === normalFileName(wanted));

@@ -1,23 +1,25 @@
 import type { TextFault } from './decode-text.ts';
 
-/** How large a file may be, in bytes, and how deep its lists and keys may be nested. */
+/** A file's maximum size and nesting depth. */
 interface FileLimits {
   readonly bytes: number;
   readonly depth: number;
 }
 
-/** Levels, cases and commands. The largest of our own has 19 kB and 9 levels. */
+/**
+ * Limits for level, test scenario and command files. The built-in files reach about 19 kB and a depth of 9.
+ */
 export const yamlLimits: FileLimits = { bytes: 512 * 1024, depth: 50 };
-/** A course of levels in one file. */
+/** Limits for a ZIP archive of levels. */
 export const zipLimits: FileLimits = { bytes: 8 * 1024 * 1024, depth: 0 };
-/** A saved run; files of progress and the evidence of exams hold several of them. */
+/** Limits for JSON files. Progress and evidence files can contain several saves, so they may be larger. */
 export const jsonLimits = {
   save: { bytes: 8 * 1024 * 1024, depth: 100 },
   progress: { bytes: 32 * 1024 * 1024, depth: 100 },
   evidence: { bytes: 32 * 1024 * 1024, depth: 100 },
 } as const satisfies Readonly<Record<string, FileLimits>>;
 
-/** What is wrong with a file of that many bytes; asked before it is read, so that a huge one costs nothing. */
+/** Returns an error if the size exceeds the limit, or null. Call this before reading the file. */
 export function sizeFault(bytes: number, { bytes: limit }: FileLimits): TextFault | null {
   if (bytes <= limit) return null;
   const params = { size: kilobytes(bytes), limit: kilobytes(limit) };
@@ -30,7 +32,10 @@ const [quote, backslash, newline] = [0x22, 0x5c, 0x0a];
 const openers = new Set([0x5b, 0x7b]);
 const closers = new Set([0x5d, 0x7d]);
 
-/** Where brackets outside of double quotes are nested too deep, without a parser that would go down with them. */
+/**
+ * Returns an error if brackets outside double quotes are nested too deeply, or null. Scans the text directly
+ * because a recursive parser could overflow the stack.
+ */
 export function nestingFault(text: string, limit: number): TextFault | null {
   let depth = 0;
   let isQuoted = false;

@@ -16,7 +16,9 @@ const namespaces: Readonly<Record<string, MessageTree>> = {
   reasons,
 };
 
-/** `translate` without a browser: reads the English texts directly, for the command line has neither a choice of language nor a bundler. */
+/**
+ * An English-only `translate` for the command line. It reads the locale files directly and needs no bundler.
+ */
 export const english: Translate = (key, params) => {
   const [namespace = '', path = ''] = key.split(':');
   let node: string | MessageTree | undefined = namespaces[namespace];

@@ -5,7 +5,7 @@ const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-/** Time of day `09:42:17` from milliseconds since midnight of the first day; later days wrap. */
+/** Formats milliseconds since midnight as a time of day, such as `09:42:17`. Wraps every 24 hours. */
 export function formatClock(sinceMidnightMs: number): string {
   const inDay = ((sinceMidnightMs % DAY_MS) + DAY_MS) % DAY_MS;
   const hours = Math.floor(inDay / HOUR_MS);
@@ -14,7 +14,7 @@ export function formatClock(sinceMidnightMs: number): string {
   return [hours, minutes, seconds].map((value) => String(value).padStart(2, '0')).join(':');
 }
 
-/** A span in the two units that matter at its size, e.g. `3 min 20 s`; from milliseconds. */
+/** Formats a duration using its two most significant units, such as `3 min 20 s`. */
 export function formatDuration(durationMs: number): string {
   const span = Math.abs(Math.round(durationMs));
   const sign = durationMs < 0 ? '−' : '';
@@ -22,8 +22,8 @@ export function formatDuration(durationMs: number): string {
 }
 
 /**
- * A number with the grouping of the language. Not by `Intl`, whose data take the browser 30 to 70 ms to open, just when the
- * room is to appear.
+ * Formats a number with the current language's separators. Avoids `Intl`, whose locale data takes 30 to 70 ms
+ * to load and would delay the first render of the rack room.
  */
 export function formatNumber(value: number, fractionDigits = 0): string {
   const { decimal, group, groupsFrom } = currentLanguage().numbers;
@@ -32,7 +32,7 @@ export function formatNumber(value: number, fractionDigits = 0): string {
   return fraction === undefined ? grouped : `${grouped}${decimal}${fraction}`;
 }
 
-/** A fraction (0…1) as per cent. Digits are cut, not rounded: 99.996 % must never read as 100 %. */
+/** Formats a fraction from 0 to 1 as a percentage. Truncates so that 99.996% is never displayed as 100%. */
 export function formatPercent(fraction: number, fractionDigits = 2): string {
   const scale = 10 ** (fractionDigits + 2);
   const cut = Math.trunc(Number((fraction * scale).toPrecision(12))) / 10 ** fractionDigits;
@@ -52,7 +52,7 @@ function unsignedDuration(spanMs: number): string {
   return t('common:duration.seconds', { seconds });
 }
 
-/** A day as a date in words, the same all over the world. */
+/** Formats a long date in UTC, so the result does not depend on the time zone. */
 export function formatDay(day: Date): string {
   return new Intl.DateTimeFormat(currentLanguage().tag, { dateStyle: 'long', timeZone: 'UTC' }).format(day);
 }

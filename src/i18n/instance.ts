@@ -4,7 +4,7 @@ import { loadLanguage } from './load-language.ts';
 import type { Namespace } from './resources.ts';
 import type { TextPart } from './text-parts.ts';
 
-/** The one i18next instance. The app hands it to react-i18next (`setI18n(i18n)`) before the first render. */
+/** The shared i18next instance. The app passes it to react-i18next's `setI18n` before the first render. */
 export const i18n: I18n = i18next;
 
 const loadedParts = new Set<TextPart>();
@@ -12,8 +12,8 @@ let current: LanguageId = 'en';
 let latestRequest = 0;
 
 /**
- * Starts i18next in a language with the texts of the title screen.
- * Call once, await it, then render: nothing is drawn with bare keys.
+ * Initializes i18next and loads the title screen's translations. Await this once before rendering, or raw
+ * keys will appear.
  */
 export async function initI18n(language: LanguageId): Promise<void> {
   await i18next.init({
@@ -30,13 +30,15 @@ export async function initI18n(language: LanguageId): Promise<void> {
   await setLanguage(language);
 }
 
-/** Fetches these parts of the texts, now and in each language to come; resolves at once when they are there. */
+/**
+ * Loads translation chunks for the current language. They are also loaded after any later language change.
+ */
 export async function loadTexts(...parts: readonly TextPart[]): Promise<void> {
   for (const part of parts) loadedParts.add(part);
   await fetchParts(current);
 }
 
-/** Changes the language of everything, fetching its texts first. The last of several calls wins. */
+/** Loads a language's translations and switches to it. If calls overlap, the last one wins. */
 export async function setLanguage(language: LanguageId): Promise<void> {
   latestRequest += 1;
   const request = latestRequest;
@@ -45,18 +47,17 @@ export async function setLanguage(language: LanguageId): Promise<void> {
   current = language;
   const { tag, dir } = languageOf(language);
   await i18next.changeLanguage(tag);
-  // Without a page (unit tests, Node) there is nothing to mark.
+  // There is no document in Node or in unit tests.
   if (typeof document === 'undefined') return;
   document.documentElement.lang = tag;
   document.documentElement.dir = dir;
 }
 
-/** The language in use. */
 export function currentLanguage(): Language {
   return languageOf(current);
 }
 
-/** Tells when the language or its texts changed; returns the function that stops it. */
+/** Calls `listener` when the language changes or translations are added. Returns an unsubscribe function. */
 export function onLanguageChange(listener: () => void): () => void {
   i18next.on('languageChanged', listener);
   i18next.store?.on('added', listener);
@@ -67,8 +68,8 @@ export function onLanguageChange(listener: () => void): () => void {
 }
 
 /**
- * Looks a text up outside React (canvas, sounds, announcements): `t('ui:button.ok')`.
- * Components use `useTranslation` so that they follow a change of language.
+ * Translates a key outside React, for example in canvas code: `t('ui:button.ok')`. Components should use
+ * `useTranslation`, which re-renders them when the language changes.
  */
 export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]> = i18next.t as never;
 

@@ -1,26 +1,22 @@
-/** What the language menu and the document need to know of a language. */
 interface LanguageRow {
-  /** Two letters; the name of its folder in `locales` and the middle of `text.<id>.yaml` in the levels. */
+  /** The two-letter code used for the folder in `locales` and for each level's `text.<id>.yaml`. */
   readonly id: string;
-  /** BCP 47 tag for `<html lang>`, `Intl` and i18next; begins with the id. */
+  /** The BCP 47 tag for `<html lang>`, `Intl` and i18next. It starts with `id`. */
   readonly tag: string;
   /** The language's own name, never translated. */
   readonly nativeName: string;
   readonly dir: 'ltr' | 'rtl';
-  /** How numbers are written; the same as `Intl` has it. */
+  /** Number formatting rules, matching those of `Intl`. */
   readonly numbers: {
     readonly decimal: string;
     readonly group: string;
-    /** The smallest number of which the digits are grouped. */
+    /** The smallest number that uses a thousands separator. */
     readonly groupsFrom: 1_000 | 10_000;
     readonly percent: string;
   };
 }
 
-/**
- * The languages that the trainee can choose, in the order of the menu. A row here and a folder of texts in `locales` make
- * a language; everything else follows from them.
- */
+/** The selectable languages, in menu order. To add one, add an entry here and a folder in `locales`. */
 const spoken = [
   {
     id: 'en',
@@ -40,34 +36,32 @@ const spoken = [
 
 const [english] = spoken;
 
-/** A language that has a folder of texts. */
+/** The ID of a language that has locale files. */
 export type SpokenId = (typeof spoken)[number]['id'];
 
-/** A language that can be set; `pseudo` exists to find clipped and untranslated text. */
+/** Any selectable language. The `pseudo` locale is used to detect clipped and untranslated text. */
 export type LanguageId = SpokenId | 'pseudo';
 
-/** A language as the menu and the document know it. */
 export interface Language extends LanguageRow {
   readonly id: LanguageId;
-  /** Only offered in tests and to developers. */
+  /** Whether the language is available only in tests and development. */
   readonly isForTests: boolean;
 }
 
-/** Every language, in the order of the menu. */
+/** All languages, including the pseudo-locale, in menu order. */
 export const languages: readonly Language[] = [
   ...spoken.map((row) => ({ ...row, isForTests: false })),
   { ...english, id: 'pseudo', tag: 'en-XA', nativeName: '[Þšéûðö]', isForTests: true },
 ];
 
-/** The ids of the languages that have a folder of texts. */
 export const spokenIds: readonly SpokenId[] = spoken.map(({ id }) => id);
 
-/** The language of an id; English when the id is not known. */
+/** Returns the language with this ID, falling back to English. */
 export function languageOf(id: string): Language {
   return languages.find((language) => language.id === id) ?? { ...english, isForTests: false };
 }
 
-/** Picks the first language of ours among what the browser asks for, e.g. `navigator.languages`. */
+/** Returns the first supported language in a preference list such as `navigator.languages`, or English. */
 export function negotiateLanguage(wanted: readonly string[]): LanguageId {
   for (const tag of wanted) {
     const base = baseOf(tag.toLowerCase());
@@ -77,7 +71,7 @@ export function negotiateLanguage(wanted: readonly string[]): LanguageId {
   return english.id;
 }
 
-/** Of texts by language those for a tag; the English ones where that language has none, as in many a level. */
+/** Selects the translation for a language tag, falling back to English. */
 export function textsFor<T>(texts: Readonly<Record<string, T | undefined>>, tag: string): T | undefined {
   return texts[baseOf(tag)] ?? texts[english.id];
 }

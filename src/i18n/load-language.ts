@@ -4,7 +4,7 @@ import { pseudoTree } from './pseudo-locale.ts';
 import type { MessageBundle, MessageTree } from './resources.ts';
 import type { TextPart } from './text-parts.ts';
 
-/** Fetches one part of the texts of a language; the pseudo-locale is made from all of them on the spot. */
+/** Loads one translation chunk. The pseudo-locale is generated at run time from all real languages. */
 export async function loadLanguage(language: LanguageId, part: TextPart): Promise<MessageBundle> {
   if (language !== 'pseudo') return (await fetchTexts[language][part]()).texts;
   const [english = {}, ...others] = await Promise.all(

@@ -55,14 +55,15 @@ const ACCENTS: Readonly<Record<string, string>> = {
   Z: 'Ž',
 };
 
-/** Placeholders, nesting and tags: what must reach i18next and the components untouched. */
+/** Matches placeholders, nested keys, tags and entities, which must not be altered. */
 const KEPT = /(\{\{[^}]*\}\}|\$t\([^)]*\)|<\/?[^>]+>|&[a-z]+;)/;
 const GROWTH = 0.35;
 const PADDING = ' ·~·~·~·~';
 
 /**
- * One text as pseudo text: accented, in brackets, placeholders intact. It has the longest word of all languages and the
- * length of the longest, and is at least 35 % longer than English: what holds it holds every language.
+ * Pseudo-localizes a string by accenting, padding and bracketing it. The result contains the longest word of
+ * any translation, is as long as the longest translation, and is at least 35% longer than the English. A
+ * layout that fits it therefore fits every language.
  */
 export function pseudoText(english: string, others: readonly string[] = []): string {
   if (english === '') return '';
@@ -77,7 +78,7 @@ export function pseudoText(english: string, others: readonly string[] = []): str
   return `[${accented.join('')}${padding(wanted - letters(text))}]`;
 }
 
-/** A whole tree of English texts as pseudo texts; `others`: the same tree in the other languages. */
+/** Pseudo-localizes a message tree. `others` contains the same tree in the other languages. */
 export function pseudoTree(english: MessageTree, others: readonly MessageTree[] = []): MessageTree {
   const out: Record<string, string | MessageTree> = {};
   for (const [key, value] of Object.entries(english)) {
@@ -98,7 +99,7 @@ export function pseudoTree(english: MessageTree, others: readonly MessageTree[] 
 
 const spoken = (text: string): readonly string[] => text.split(KEPT).filter((_, index) => index % 2 === 0);
 
-/** Without what only stands for something else. */
+/** Counts characters, excluding placeholders and markup. */
 const letters = (text: string): number => spoken(text).join('').length;
 
 const longestWord = (text: string): number =>

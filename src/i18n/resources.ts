@@ -30,7 +30,7 @@ import type reasons from './locales/en/reasons.json';
 import type room from './locales/en/room.json';
 import type ui from './locales/en/ui.json';
 
-/** The English texts by namespace. They are the type of every other language: a key that is not here does not compile. */
+/** The English messages by namespace. They define the valid keys for all languages at compile time. */
 export interface Resources {
   common: typeof common;
   ui: typeof ui;
@@ -65,15 +65,15 @@ export interface Resources {
   'levels-schema': typeof levelsSchema;
 }
 
-/** Name of one file of texts, `locales/<lang>/<namespace>.json`. */
+/** The name of a locale file, `locales/<lang>/<namespace>.json`. */
 export type Namespace = keyof Resources;
 
-/** A tree of texts, as a language file holds it. */
+/** The nested messages in a locale file. */
 export interface MessageTree {
   readonly [key: string]: string | MessageTree;
 }
 
-/** The texts of one language, by namespace; a part of them while only the title screen is loaded. */
+/** A language's messages by namespace. Namespaces that have not been loaded are absent. */
 export type MessageBundle = { readonly [N in Namespace]?: MessageTree };
 
 declare module 'i18next' {

@@ -1,12 +1,12 @@
 import type { Namespace } from './resources.ts';
 
 /**
- * Part of the texts that travels together: `shell` for title and course map, `consoles` for the screens of the servers,
- * `practice` for questions and exams, `class` for classrooms and learning platforms, `editor` for where levels are written, `handbook` for its pages, `game` for everything else.
+ * A group of namespaces that load together: `shell` (title screen and course map), `consoles` (server
+ * screens), `practice` (questions and exams), `class` (classes and LMS), `editor` (level editor), `handbook`,
+ * and `game` (everything else).
  */
 export type TextPart = 'practice' | 'shell' | 'game' | 'consoles' | 'class' | 'editor' | 'handbook';
 
-/** The part in which each file of texts travels. */
 export const partOf = {
   common: 'shell',
   ui: 'shell',

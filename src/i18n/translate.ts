@@ -1,7 +1,10 @@
 import { t } from './instance.ts';
 
-/** Looks up a key that is put together at run time; whoever does so proves that there is a text for it (`Complete` in `content`). */
+/**
+ * Translates a key that is built at run time. The caller must ensure that the key exists (see
+ * `AssertTranslated` in `content`).
+ */
 export type Translate = (key: string, params: Readonly<Record<string, string | number>>) => string;
 
-/** The language in use; follows a change of it with the next call. Where the key is known beforehand, `t` checks it. */
+/** Translates a dynamic key into the current language. For a static key, use `t`, which is type-checked. */
 export const translate: Translate = t as unknown as Translate;

@@ -1,9 +1,12 @@
-/** Thrown when the engine contradicts itself: always a defect of ours, never of the input. */
+/** Thrown when the engine's state is inconsistent. It always indicates a bug, never invalid input. */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
-/** Stops a run whose state can no longer be trusted. On in production too: a wrong score is worse than none. */
+/**
+ * Throws if `condition` is false. Enabled in production too, so that a corrupted run stops instead of
+ * producing a wrong score.
+ */
 export function invariant(condition: unknown, what: string): asserts condition {
   if (!condition) throw new InvariantError(what);
 }

@@ -1,4 +1,4 @@
-/** Texts of items that never change, for as long as these live. */
+/** Caches the serialized form of immutable items. */
 const kept = new WeakMap<object, string>();
 
 function keptText(item: object): string {
@@ -31,7 +31,10 @@ function writeValue(value: unknown, out: string[], record?: readonly object[]): 
   } else out.push(JSON.stringify(value) ?? 'null');
 }
 
-/** JSON with sorted keys and no undefined members: equal values give equal text on every machine. */
+/**
+ * Serializes a value to JSON-like text with sorted keys and no undefined members. Equal values produce
+ * identical text on every platform.
+ */
 export function canonical(value: unknown, record?: readonly object[]): string {
   const out: string[] = [];
   writeValue(value, out, record);
@@ -39,8 +42,9 @@ export function canonical(value: unknown, record?: readonly object[]): string {
 }
 
 /**
- * 64 bits (cyrb53's two lanes, not cut to 53) of a plain value as 16 hex digits. For comparing runs, not for security.
- * `record`: a list in the value that only grows. Its items are written once, however often the value is hashed.
+ * Hashes a plain value to 16 hex digits, using cyrb53 without truncation to 53 bits. Not cryptographically
+ * secure.
+ * `appendOnlyList` is an array inside the value whose items never change, so their serialized form is cached.
  */
 export function hashOf(value: unknown, record?: readonly object[]): string {
   return digestOf(absorb(INITIAL_STATE, canonical(value, record)));

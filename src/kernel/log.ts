@@ -1,9 +1,11 @@
 import type { SimTime } from './time.ts';
 
-/** Who acted. */
+/** The issuer of a command. */
 export type Actor = `trainee:${string}` | 'script' | 'tutorial' | 'instructor';
 
-/** One entry of the log: everything that changed the world from outside. Refused commands are kept too. */
+/**
+ * An entry in the command log, which records all external input to the world, including rejected commands.
+ */
 export interface Envelope<C> {
   readonly seq: number;
   readonly at: SimTime;

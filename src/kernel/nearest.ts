@@ -1,4 +1,4 @@
-/** The candidate that somebody most probably meant, or null when none is near: for "did you mean". */
+/** Returns the most similar candidate for a "did you mean" suggestion, or null if none is close enough. */
 export function nearest(wanted: string, candidates: readonly string[]): string | null {
   let best: string | null = null;
   let bestDistance = Math.max(2, Math.floor(wanted.length / 3)) + 1;
@@ -12,7 +12,7 @@ export function nearest(wanted: string, candidates: readonly string[]): string |
   return best;
 }
 
-/** Levenshtein distance: letters to insert, delete or replace. */
+/** Computes the Levenshtein distance. */
 function editDistance(a: string, b: string): number {
   let previous = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {

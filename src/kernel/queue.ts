@@ -1,26 +1,24 @@
 import type { SimTime } from './time.ts';
 
-/** Order of deliveries at one instant: injections, commands, asks, timers; then by number. */
+/** Delivery priorities for items that are due at the same time, lowest first. Sequence numbers break ties. */
 export const lanes = { injection: 0, command: 1, ask: 2, timer: 3 } as const;
 
-/** A lane's place in the order. */
 export type Lane = (typeof lanes)[keyof typeof lanes];
 
-/** Something that waits to be delivered. Plain JSON: the queue is part of the saved state. */
+/** A scheduled event. It must be plain JSON because the queue is part of the saved state. */
 export interface QueueItem {
   readonly at: SimTime;
   readonly lane: Lane;
   readonly seq: number;
-  /** A chart's id, or the name of a domain handler. */
+  /** The recipient: a statechart ID or a domain handler name. */
   readonly to: string;
   readonly event: QueuedEvent;
-  /** Handle by which a chart can cancel its own timers. */
+  /** The ID that a statechart uses to cancel this timer. */
   readonly timerId?: string;
-  /** Opaque to the kernel: what began the chain. */
+  /** The root cause of this chain of events. The kernel does not interpret it. */
   readonly cause: unknown;
 }
 
-/** The payload of a delivery. */
 export interface QueuedEvent {
   readonly type: string;
   readonly [key: string]: unknown;
@@ -32,7 +30,7 @@ function before(a: QueueItem, b: QueueItem): boolean {
   return a.seq < b.seq;
 }
 
-/** The queue with one more item, kept in delivery order. The input is not changed. */
+/** Returns a new queue with `item` inserted in delivery order. */
 export function enqueue(queue: readonly QueueItem[], item: QueueItem): readonly QueueItem[] {
   let low = 0;
   let high = queue.length;
@@ -45,7 +43,7 @@ export function enqueue(queue: readonly QueueItem[], item: QueueItem): readonly 
   return queue.toSpliced(low, 0, item);
 }
 
-/** The queue without the timers of one receiver that bear this id. */
+/** Returns the queue without the recipient's timers that have this ID. */
 export function cancelTimer(queue: readonly QueueItem[], to: string, timerId: string): readonly QueueItem[] {
   return queue.some((item) => item.to === to && item.timerId === timerId)
     ? queue.filter((item) => item.to !== to || item.timerId !== timerId)

@@ -1,14 +1,14 @@
-/** Outcome of something that bad input can make fail: a value, or an error that says what to do. */
+/** The outcome of an operation that can fail on invalid input: either a value or an error. */
 export type Result<T, E> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: E };
 
-/** A success. */
+/** Creates a successful result. */
 export function ok<T>(value: T): { readonly ok: true; readonly value: T } {
   return { ok: true, value };
 }
 
-/** A failure that the caller must handle. */
+/** Creates a failed result. */
 export function err<E>(error: E): { readonly ok: false; readonly error: E } {
   return { ok: false, error };
 }

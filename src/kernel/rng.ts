@@ -1,25 +1,30 @@
-/** State of the random streams, by name. A stream's draws never shift another's, so a new draw in one rule leaves the others as they were. */
+/**
+ * The state of each named random stream. Streams are independent, so adding a draw to one rule does not
+ * affect other rules.
+ */
 export type RngState = Readonly<Record<string, number>>;
 
-/** 32-bit FNV-1a over UTF-16 code units: spreads stream names over seeds. */
+/** Hashes a stream name with 32-bit FNV-1a over its UTF-16 code units. */
 function mixName(name: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
   return hash >>> 0;
 }
 
-/** The state of a stream that nobody has drawn from yet. */
 function initialState(seed: number, stream: string): number {
   return (Math.imul(seed ^ 0x9e3779b9, 0x85ebca6b) ^ mixName(stream)) >>> 0;
 }
 
-/** A number that was drawn, and the state that its stream has now. */
+/** A random value and the stream's updated state. */
 export interface Draw {
   readonly state: number;
   readonly value: number;
 }
 
-/** One draw (mulberry32): a whole number from 0 to 2^32 − 1. `before` is the stream's state; undefined: nobody has drawn from it yet. */
+/**
+ * Draws an integer from 0 to 2^32 − 1 with mulberry32. `previousState` is undefined for a stream's first
+ * draw.
+ */
 export function draw(before: number | undefined, seed: number, stream: string): Draw {
   const state = ((before ?? initialState(seed, stream)) + 0x6d2b79f5) >>> 0;
   let t = Math.imul(state ^ (state >>> 15), state | 1);
@@ -27,7 +32,7 @@ export function draw(before: number | undefined, seed: number, stream: string): 
   return { state, value: (t ^ (t >>> 14)) >>> 0 };
 }
 
-/** A whole number from `low` to `high`, both included. */
+/** Draws an integer from `low` to `high`, inclusive. */
 export function drawBetween(
   before: number | undefined,
   seed: number,

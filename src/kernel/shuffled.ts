@@ -1,6 +1,9 @@
 import { draw } from './rng.ts';
 
-/** The list in an order that a seed decides; `stream` keeps the orders of several lists apart. */
+/**
+ * Returns a deterministically shuffled copy. Different `stream` names give independent orders for the same
+ * seed.
+ */
 export function shuffled<T>(list: readonly T[], seed: number, stream: string): readonly T[] {
   let state: number | undefined;
   const placed = list.map((item) => {

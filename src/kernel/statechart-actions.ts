@@ -1,7 +1,7 @@
 import type { AnyStateMachine } from 'xstate';
 import { invariant } from './assert.ts';
 
-/** What a transition asks of its surroundings, in order. */
+/** A side effect that a transition requests. The host applies effects in order. */
 export type ChartEffect =
   | { readonly kind: 'action'; readonly type: string; readonly params: Readonly<Record<string, unknown>> }
   | {
@@ -12,22 +12,21 @@ export type ChartEffect =
     }
   | { readonly kind: 'cancelTimer'; readonly timerId: string };
 
-/** A chart in the middle of a step: later actions see the context that earlier ones have left. */
+/** Mutable state during a statechart step. Each action sees the context changes made by earlier actions. */
 export interface Moment {
   context: Readonly<Record<string, unknown>>;
   readonly event: { readonly type: string };
   readonly effects: ChartEffect[];
 }
 
-/** An action as the table runs it: it changes the context, or adds an effect. */
+/** An executable action that updates the context or appends an effect. */
 export type Deed = (moment: Moment) => void;
 
-/** A guard as the table asks it. */
 export type Guard = (moment: Moment) => boolean;
 
 type Callback = (args: Pick<Moment, 'context' | 'event'>, params?: unknown) => unknown;
 
-/** XState's own actions are functions that carry what they were made with. */
+/** A built-in XState action, which is a function that exposes its configuration as properties. */
 interface OwnAction {
   readonly type: string;
   readonly assignment?: unknown;
@@ -42,7 +41,10 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 const isOwnAction = (value: unknown): value is OwnAction => typeof value === 'function' && 'resolve' in value;
 
-/** An action or a guard as a machine names it: a word, a word with parameters, or the function itself. */
+/**
+ * An action or guard resolved from a name, a name with parameters, or an inline function. `made` is its
+ * implementation.
+ */
 interface Named {
   readonly type: string;
   readonly params: unknown;
@@ -53,14 +55,14 @@ function named(entry: unknown, table: Readonly<Record<string, unknown>>): Named 
   if (typeof entry === 'function')
     return { type: entry.name || '(anonymous)', params: undefined, made: entry };
   const { type, params } = isRecord(entry) ? entry : { type: entry, params: undefined };
-  invariant(typeof type === 'string', `${String(type)} names neither an action nor a guard`);
+  invariant(typeof type === 'string', `${String(type)} is not a valid action or guard name`);
   return { type, params, made: table[type] };
 }
 
 const resolved = (params: unknown, { context, event }: Moment): unknown =>
   isCallback(params) ? params({ context, event }) : params;
 
-/** The action of a state or transition, ready to run. */
+/** Compiles an entry, exit or transition action. */
 export function deedOf(machine: AnyStateMachine, action: unknown): Deed {
   const { type, params, made } = named(action, machine.implementations.actions);
   if (isOwnAction(made)) return ownDeedOf(machine, made, params);
@@ -82,7 +84,10 @@ function ownDeedOf(machine: AnyStateMachine, action: OwnAction, params: unknown)
   }
   const { delay, event, id } = action;
   const isTimer = action.type === 'xstate.raise' && typeof delay === 'string' && event !== undefined;
-  invariant(isTimer, `machine ${machine.id} uses ${action.type} otherwise than for a named delay`);
+  invariant(
+    isTimer,
+    `machine ${machine.id} uses ${action.type}, but only assign, cancel and named delays are supported`,
+  );
   invariant(delay in machine.implementations.delays, `machine ${machine.id} does not declare ${delay}`);
   const effect = {
     kind: 'startTimer',
@@ -105,7 +110,7 @@ function assigning(assignment: unknown, params: unknown): Deed {
   };
 }
 
-/** The guard of a transition, ready to be asked; null: it always holds. */
+/** Compiles a transition guard. Returns null if the transition is unconditional. */
 export function guardOf(machine: AnyStateMachine, guard: unknown): Guard | null {
   if (guard === undefined) return null;
   const { type, params, made } = named(guard, machine.implementations.guards);

@@ -3,14 +3,17 @@ import { invariant } from './assert.ts';
 import type { ChartEffect, Moment } from './statechart-actions.ts';
 import { type ChartTable, type Course, compileTable, type Leaf } from './statechart-table.ts';
 
-/** The whole state of one statechart: plain JSON. Its timers stand in the queue. */
+/** A statechart's state as plain JSON. Its timers are stored separately, in the event queue. */
 export interface ChartState {
   readonly machine: string;
   readonly value: StateValue;
   readonly context: Readonly<Record<string, unknown>>;
 }
 
-/** A chart after a step, with its effects. `changed` is false when the machine did not take the event. */
+/**
+ * The result of a statechart step. `changed` is false if the event affected neither the state nor the
+ * context.
+ */
 export interface ChartStep {
   readonly state: ChartState;
   readonly effects: readonly ChartEffect[];
@@ -29,11 +32,11 @@ function tableOf(machine: AnyStateMachine): ChartTable {
 
 interface Run extends Moment {
   leaf: Leaf;
-  /** Whether the chart has been in another state or had another context, even if it is back. */
+  /** Whether the state or context changed at any point in the step, even if it later changed back. */
   changed: boolean;
 }
 
-/** Takes the first course whose guard holds. False when there is none, or when it led nowhere. */
+/** Takes the first enabled transition. Returns whether the state or context changed. */
 function take(run: Run, courses: readonly Course[]): boolean {
   const course = courses.find(({ guard }) => guard === null || guard(run));
   if (course === undefined) return false;
@@ -45,7 +48,7 @@ function take(run: Run, courses: readonly Course[]): boolean {
   return moved;
 }
 
-/** The whole step: one course for the event, then those that need none. */
+/** Takes one transition for the event, then eventless transitions until the statechart is stable. */
 function finish(machine: string, run: Run, courses: readonly Course[]): ChartStep {
   take(run, courses);
   while (take(run, run.leaf.always));
@@ -53,7 +56,7 @@ function finish(machine: string, run: Run, courses: readonly Course[]): ChartSte
   return { state: { machine, value: leaf.value, context }, effects, changed };
 }
 
-/** Starts a chart. `input` becomes the machine's context through its own factory. */
+/** Starts a statechart, passing `input` to the machine's context factory. */
 export function startChart(machine: AnyStateMachine, input?: unknown): ChartStep {
   const { start } = tableOf(machine);
   const given: unknown = machine.config.context;
@@ -62,7 +65,7 @@ export function startChart(machine: AnyStateMachine, input?: unknown): ChartStep
   return finish(machine.id, { leaf: start.to, context, event, effects: [], changed: true }, [start]);
 }
 
-/** Delivers one event to a chart. Pure: the same state and event give the same step. */
+/** Delivers an event to a statechart. This function is pure. */
 export function stepChart(
   machine: AnyStateMachine,
   state: ChartState,
@@ -74,7 +77,7 @@ export function stepChart(
   return finish(state.machine, run, leaf.on.get(event.type) ?? []);
 }
 
-/** The state value as one dotted path, for example `moving.takingOffline`. */
+/** Converts a state value to a dotted path, such as `moving.takingOffline`. */
 export function pathOf(value: StateValue): string {
   if (typeof value === 'string') return value;
   const [key] = Object.keys(value);

@@ -2,26 +2,26 @@ import type { AnyStateMachine, AnyStateNode, StateValue } from 'xstate';
 import { invariant } from './assert.ts';
 import { type Deed, deedOf, type Guard, guardOf } from './statechart-actions.ts';
 
-/** One way out of a state, with all that is done on it: leaving, the transition's own actions, entering. */
+/** A precomputed transition. `deeds` holds its exit, transition and entry actions, in that order. */
 export interface Course {
   readonly guard: Guard | null;
   readonly deeds: readonly Deed[];
   readonly to: Leaf;
 }
 
-/** A state without states of its own. Of the courses for an event the first whose guard holds is taken. */
+/** A state with no child states. For each event, the first transition whose guard passes is taken. */
 export interface Leaf {
   readonly value: StateValue;
   readonly on: ReadonlyMap<string, readonly Course[]>;
-  /** Taken without an event, as soon as the chart is here. */
+  /** Eventless transitions, which are checked as soon as the state is entered. */
   readonly always: readonly Course[];
 }
 
-/** A machine worked out once, so that a step is a look into a table. */
+/** A precompiled machine, in which each step is a table lookup. */
 export interface ChartTable {
-  /** What is done when a chart begins, and where it then is. */
+  /** The initial transition. */
   readonly start: Course;
-  /** By path, for example `moving.takingOffline`. */
+  /** Keyed by state path, such as `moving.takingOffline`. */
   readonly leaves: ReadonlyMap<string, Leaf>;
 }
 
@@ -32,7 +32,10 @@ interface OpenLeaf extends Leaf {
   readonly always: Course[];
 }
 
-/** The table of a machine as XState has read it. Throws for what the engine's machines do without: parallel states, history, `invoke` and the like. */
+/**
+ * Compiles an XState machine into a transition table. Throws on unsupported features, such as parallel
+ * states, history and `invoke`.
+ */
 export function compileTable(machine: AnyStateMachine): ChartTable {
   const open = new Map(leavesBelow(machine.root).map((node) => [node, openLeaf(node)]));
   const leafOf = (node: AnyStateNode): Leaf => {
@@ -56,11 +59,14 @@ export function compileTable(machine: AnyStateMachine): ChartTable {
     return { guard, deeds: deeds(actions), to: leafOf(target) };
   };
   for (const [node, leaf] of open) {
-    // What a state does not take is offered to the one around it.
+    // Events that a state does not handle bubble up to its ancestors.
     for (const source of lineOf(node).reverse()) {
       leaf.always.push(...(source.always ?? []).map((transition) => courseFrom(node, transition)));
       for (const [type, transitions] of source.transitions) {
-        invariant(!type.includes('*'), `machine ${machine.id} takes events by the pattern ${type}`);
+        invariant(
+          !type.includes('*'),
+          `machine ${machine.id} matches events by the pattern ${type}, but wildcards are not supported`,
+        );
         const courses = transitions.map((transition) => courseFrom(node, transition));
         leaf.on.set(type, [...(leaf.on.get(type) ?? []), ...courses]);
       }
@@ -76,7 +82,7 @@ function leavesBelow(node: AnyStateNode): readonly AnyStateNode[] {
   const isPlain = node.type === 'atomic' || (node.type === 'compound' && node.initial.actions.length === 0);
   invariant(
     isPlain && node.invoke.length === 0,
-    `state ${node.id} is of a kind that the engine does not run`,
+    `state ${node.id} is of a kind that the engine does not support`,
   );
   const inner: readonly AnyStateNode[] = Object.values(node.states);
   return inner.length === 0 ? [node] : inner.flatMap(leavesBelow);
@@ -87,7 +93,7 @@ function openLeaf({ path }: AnyStateNode): OpenLeaf {
   return { value, on: new Map(), always: [] };
 }
 
-/** The state and those around it, the root first. */
+/** Returns the states from the root down to `node`, inclusive. */
 function lineOf(node: AnyStateNode): AnyStateNode[] {
   return node.parent === undefined ? [node] : [...lineOf(node.parent), node];
 }
@@ -97,7 +103,7 @@ function firstLeaf(node: AnyStateNode): AnyStateNode {
   return inner === undefined ? node : firstLeaf(inner);
 }
 
-/** How many states from the root on a transition neither leaves nor enters. */
+/** Returns the number of ancestor states, counted from the root, that stay active throughout a transition. */
 function keptDepth({ source, reenter }: Transition, target: AnyStateNode): number {
   const from = lineOf(source);
   const to = lineOf(target);

@@ -1,29 +1,31 @@
 declare const simTime: unique symbol;
 
-/** Simulated time: whole milliseconds since the level began. The only clock of the engine. */
+/** Simulated time in whole milliseconds since the level started. The engine uses no other clock. */
 export type SimTime = number & { readonly [simTime]: 'ms' };
 
-/** Brands a number of milliseconds as simulated time. Fractions would break equality between strides, so they are cut. */
+/**
+ * Converts milliseconds to SimTime. Fractions are truncated so that results do not depend on the step size.
+ */
 export function ms(value: number): SimTime {
   return Math.trunc(value) as SimTime;
 }
 
-/** Seconds to milliseconds. */
+/** Converts seconds to SimTime. */
 export function seconds(value: number): SimTime {
   return ms(value * 1_000);
 }
 
-/** Minutes to milliseconds. */
+/** Converts minutes to SimTime. */
 export function minutes(value: number): SimTime {
   return ms(value * 60_000);
 }
 
-/** Hours to milliseconds. */
+/** Converts hours to SimTime. */
 export function hours(value: number): SimTime {
   return ms(value * 3_600_000);
 }
 
-/** The instant `delay` after `at`. */
+/** Returns the time `delay` milliseconds after `at`. */
 export function after(at: SimTime, delay: number): SimTime {
   return ms(at + delay);
 }

@@ -10,60 +10,62 @@ import type {
 } from './prompt-types.ts';
 import type { PromptKey } from './text-keys.ts';
 
-/** A sentence by its key. */
+/** Creates an output line from a translation key. */
 export function say(key: PromptKey, params: PromptParams = {}): PromptText {
   return { kind: 'text', key, params };
 }
 
-/** Output as it is: names, addresses, what `echo` was given. */
+/** Creates an output line that is printed without translation, such as a name, an address or `echo` text. */
 export function raw(text: string): PromptText {
   return { kind: 'raw', text };
 }
 
-/** An empty line. */
 export const blank: PromptLine = raw('');
 
-/** A table in the product's column style. */
+/** Creates a table in the style of cluster.exe. */
 export function table(columns: readonly PromptColumn[], rows: readonly (readonly string[])[]): PromptLine {
   return { kind: 'table', columns, rows };
 }
 
-/** An answer that changes nothing. */
+/** Creates a response that prints output and issues no commands. */
 export function printed(output: readonly PromptLine[], exitCode = 0): Answer {
   return { output, exitCode };
 }
 
-/** `System error 5013 has occurred (0x00001395).` and what it means. */
+/**
+ * Returns a heading such as `System error 5013 has occurred (0x00001395).`, followed by the error's
+ * description.
+ */
 export function systemErrorLines(code: WindowsErrorCode): readonly PromptLine[] {
   const hex = code.toString(16).padStart(8, '0');
   return [say('error.heading', { code, hex }), say(`error.e${code}`)];
 }
 
-/** A Windows error as the answer, with what is special about it here. */
+/** Creates a response that prints a Windows error and optional details, and exits with that error code. */
 export function systemError(code: WindowsErrorCode, ...why: readonly PromptLine[]): Answer {
   return printed([...systemErrorLines(code), ...why], code);
 }
 
-/** What a line that changes something is made of. */
+/** The engine commands that a command line issues, and how to report their result. */
 export interface Deed {
   readonly commands: readonly Command[];
   readonly opening?: readonly PromptLine[];
   readonly wait?: PromptWait | null;
-  /** Whether the line asked for the wait, so that one that ran out is worth a word. */
+  /** Whether the user explicitly requested the wait. Only then is a timeout reported. */
   readonly waitWasAsked?: boolean;
-  /** What is printed when it went well. */
+  /** Returns the output to print after the commands are accepted. */
   readonly shows?: (world: World) => readonly PromptLine[];
-  /** Whether what the commands warn of is printed below that. */
+  /** Whether to print the commands' warnings after the output. */
   readonly tellsWarnings?: boolean;
-  /** What went wrong although the commands were accepted. */
+  /** Returns an error code if the operation failed even though its commands were accepted. */
   readonly fails?: (world: World) => WindowsErrorCode | null;
-  /** How a refusal or failure is told; the product's cluster.exe by default. */
+  /** Formats a rejection or failure. Defaults to the cluster.exe format. */
   readonly refusal?: (code: WindowsErrorCode) => readonly PromptLine[];
-  /** The code with which this program tells of a refusal, where it has its own. */
+  /** Maps a rejection's error code to a program-specific one. */
   readonly ownCode?: (code: WindowsErrorCode) => WindowsErrorCode;
 }
 
-/** The answer of a line that changes something. */
+/** Creates the response for a command line that changes the world. */
 export function deed(parts: Deed): Answer {
   const { commands, opening = [], wait = null, shows, fails } = parts;
   const { refusal = systemErrorLines, ownCode = (code) => code } = parts;
@@ -94,9 +96,7 @@ function warningLines(verdict: Verdict): readonly PromptLine[] {
   return verdict.ok ? verdict.warnings.map((warning) => ({ kind: 'reason' as const, ...warning })) : [];
 }
 
-/**
- * The command of a menu, checked against its schema: what a person types can hold anything. Null when it cannot be one.
- */
+/** Builds an engine command from user input. Returns null if it fails schema validation. */
 export function commandFrom(
   fields: { readonly type: string } & Readonly<Record<string, unknown>>,
 ): Command | null {

@@ -4,17 +4,17 @@ import { clusterObjects } from './cluster/cluster-program.ts';
 import { programNames } from './programs/registry.ts';
 import { bare, splitWords } from './tokens.ts';
 
-/** What Tab makes of a line: everything that could stand where its last word is. */
+/** Tab completion candidates for the last token on a command line. */
 export interface Completion {
-  /** The line up to the word that is completed. */
+  /** The text before the token being completed. */
   readonly before: string;
-  /** Whole words for its place, in order; Tab goes round. */
+  /** The replacement tokens, in the order that Tab cycles through them. */
   readonly choices: readonly string[];
 }
 
 const objectWords = ['node', 'group', 'resource', 'resourcetype', 'network', 'netinterface'];
 
-/** Offers names of nodes, groups, resources and networks, and the options that fit the object. */
+/** Completes program names, cluster object names and the options of the current subcommand. */
 export function completeLine(world: World, line: string): Completion {
   const words = splitWords(line);
   const last = endsOpen(line) ? (words.at(-1) ?? '') : '';
@@ -28,13 +28,13 @@ export function completeLine(world: World, line: string): Completion {
   return { before, choices: [...new Set(choices)] };
 }
 
-/** Whether the last word is still being typed: the line does not end in a space outside quotes. */
+/** Whether the line ends inside a token, rather than with unquoted whitespace. */
 function endsOpen(line: string): boolean {
   const quotes = [...line].filter((char) => char === '"').length;
   return quotes % 2 === 1 || !/\s$/.test(line);
 }
 
-/** `/moveto:NO` is completed after the colon, `a,b` after the comma. */
+/** Splits a token into a fixed prefix and the part to complete, which follows the colon or the last comma. */
 function partToComplete(word: string): readonly [lead: string, part: string] {
   const match = /^([/-][a-z]+[:=](?:.*,)?)(.*)$/i.exec(word) ?? /^(\\\\)(.*)$/.exec(word);
   return match === null ? ['', word] : [match[1] ?? '', match[2] ?? ''];
@@ -75,7 +75,7 @@ function valuesFor(world: World, option: string): readonly string[] {
   return /^.type/i.test(option) ? resourceTypeNames : nodes;
 }
 
-/** Keys in which somebody has set a value, on whatever computer. */
+/** Returns the registry keys that contain a value on any server. */
 function registryKeys(world: World): readonly string[] {
   return rows(world, 'node').flatMap((node) => registryOf(node).map(({ key }) => key));
 }

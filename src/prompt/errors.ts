@@ -1,6 +1,9 @@
 import type { ReasonCode } from '#domain';
 
-/** Windows error codes that the simulated programs answer with; each has a text `error.e<code>` (C-11 to C-13, winerror.h). */
+/**
+ * The Windows error codes that simulated programs can return. Each has a message at `error.e<code>` (C-11 to
+ * C-13, winerror.h).
+ */
 export const windowsErrors = [
   1, 2, 5, 21, 50, 53, 67, 86, 87, 112, 145, 160, 161, 183, 997, 1051, 1056, 1058, 1060, 1062, 1067, 1116,
   1317, 1355, 1376, 1377, 1378, 1722, 2182, 2185, 2250, 2351, 3506, 3521, 3523, 3534, 5002, 5003, 5004, 5007,
@@ -8,7 +11,6 @@ export const windowsErrors = [
   5057, 5058, 5060, 5065, 5066, 5067, 5069, 5070, 5071, 5073, 5078, 5079, 5086, 5089, 5895, 5898, 5900, 5908,
 ] as const;
 
-/** One of these codes. */
 export type WindowsErrorCode = (typeof windowsErrors)[number];
 
 const ofReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
@@ -106,12 +108,12 @@ const ofReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'run.ended': 21,
 };
 
-/** The Windows error that a refusal answers with; 87 where the product has no code of its own. */
+/** Maps a rejection reason to a Windows error code. Defaults to 87 (invalid parameter). */
 export function codeOfReason(reason: ReasonCode): WindowsErrorCode {
   return ofReason[reason] ?? 87;
 }
 
-/** Whether an exit code tells of a failure: 997 only says that it still goes on. */
+/** Whether an exit code indicates failure. Code 997 only means that the operation is still in progress. */
 export function isFailure(exitCode: number): boolean {
   return exitCode !== 0 && exitCode !== 997;
 }

@@ -4,21 +4,24 @@ import type { Answer, Program, PromptReader, PromptRun } from './prompt-types.ts
 import { renderOutput } from './render.ts';
 import { cut } from './tokens.ts';
 
-/** Programs that can stand after a pipe: they read what another one has printed. */
+/** The programs that accept piped input. */
 const filters: Readonly<Record<string, Program>> = { find, more };
 
-/** The parts of a line between its pipes. */
+/** Splits a command line at unquoted pipe characters. */
 export function partsOf(line: string): readonly [first: string, ...rest: string[]] {
   const [head, tail] = cut(line, '|');
   return tail === null ? [head] : [head, ...partsOf(tail)];
 }
 
-/** The program that reads from a pipe; undefined = it cannot. */
+/** Returns the named program if it accepts piped input. */
 export function filterNamed(name: string): Program | undefined {
   return Object.hasOwn(filters, name) ? filters[name] : undefined;
 }
 
-/** Hands what a run prints, when it is over, to the program behind the pipe; only that one's output is seen, and the window stays as it is. */
+/**
+ * Pipes a run's complete output through a filter. Only the filter's output is shown, and window effects are
+ * suppressed.
+ */
 export function piped(
   run: PromptRun,
   reader: PromptReader,
@@ -36,5 +39,5 @@ export function piped(
   };
 }
 
-/** What a pipe answers that leads nowhere. */
+/** The response to a pipeline with an empty stage. */
 export const badPipe: Answer = printed([say('shell.badSyntax')], 1);

@@ -1,35 +1,35 @@
 import type { ClusterLogLine, Command, ReasonCode, ReasonParams, Verdict, World } from '#domain';
 import type { PromptKey } from './text-keys.ts';
 
-/** What a command prompt keeps from line to line. */
+/** Shell state that persists between command lines. */
 export interface PromptPlace {
-  /** Name of the server on which the window is open. */
+  /** The name of the server that the command prompt is running on. */
   readonly node: string;
-  /** Current folder, `C:\` at first. */
+  /** The current directory, initially `C:\`. */
   readonly cwd: string;
-  /** Exit code of the line before: what `%errorlevel%` stands for. */
+  /** The previous command's exit code, available as `%errorlevel%`. */
   readonly errorLevel: number;
 }
 
-/** Values of a text's placeholders. */
+/** Values for a message's placeholders. */
 export type PromptParams = Readonly<Record<string, string | number>>;
 
-/** A column of a table: header, least width in characters, side. The last one is not padded. */
+/** A table column. `width` is the minimum width in characters. The last column is not padded. */
 export interface PromptColumn {
   readonly header: PromptKey;
   readonly width: number;
   readonly align?: 'right';
 }
 
-/** A piece of output that has a text of its own: a sentence by its key, or what is shown as it is. */
+/** Output text, either a translatable message or a literal string. */
 export type PromptText =
   | { readonly kind: 'text'; readonly key: PromptKey; readonly params: PromptParams }
   | { readonly kind: 'raw'; readonly text: string };
 
-/** A piece of output: a text, a field, a table, or the room's own reason for a refusal. */
+/** An output item: text, a labeled field, a table, or the engine's explanation of a rejection or warning. */
 export type PromptLine =
   | PromptText
-  /** A label, dots, a value: what `ipconfig` is made of. */
+  /** A label and a value separated by dots, as in `ipconfig` output. */
   | { readonly kind: 'field'; readonly label: PromptKey; readonly value: PromptText }
   | {
       readonly kind: 'table';
@@ -38,68 +38,67 @@ export type PromptLine =
     }
   | { readonly kind: 'reason'; readonly reason: ReasonCode; readonly params: ReasonParams };
 
-/** What the line waits for before it gives the prompt back. */
+/** The condition that a command waits for before the prompt returns. */
 export interface PromptWait {
-  /** Longest wait in ms of simulated time; null = until it is done. */
+  /** The timeout in simulated time, or null to wait indefinitely. */
   readonly timeoutMs: number | null;
   readonly done: (world: World) => boolean;
 }
 
-/** How a line ended. */
+/** A command line's final output and exit code. */
 export interface PromptOutcome {
   readonly output: readonly PromptLine[];
-  /** A Windows error code; 0 = it went well, 997 = it still goes on. */
+  /** A Windows error code. 0 means success, and 997 means that the operation is still in progress. */
   readonly exitCode: number;
 }
 
-/** What the window does besides printing. */
+/** A side effect in the user interface, such as clearing or closing the window. */
 export type PromptEffect = 'none' | 'clear' | 'exit' | 'openBackup';
 
-/** A line that was read: what it asks for, and how to tell what became of it. */
+/** An interpreted command line: the engine commands to submit, and how to report their result. */
 export interface PromptRun {
-  /** To be submitted in this order; stop at the first that is refused. */
+  /** Submit these in order, and stop at the first rejection. */
   readonly commands: readonly Command[];
-  /** Printed before the commands are given. */
+  /** Output to print before the commands are submitted. */
   readonly opening: readonly PromptLine[];
   readonly waitFor: PromptWait | null;
-  /** What is printed when the commands were given and the wait is over, with the world of that instant. */
+  /** Computes the final output. Call it with the current world after submitting the commands and waiting. */
   readonly outcome: (verdicts: readonly Verdict[], world: World) => PromptOutcome;
   readonly effect: PromptEffect;
-  /** Where the next line is typed. Its `errorLevel` is for the caller to set, from the outcome. */
+  /** The shell state for the next command line. The caller must set its `errorLevel` from the outcome. */
   readonly place: PromptPlace;
 }
 
-/** How the texts of the output are found; the command line and the window each have their own. */
+/** Translates output messages. The CLI and the Command Prompt window each provide an implementation. */
 export interface PromptTexts {
   readonly text: (key: PromptKey, params: PromptParams) => string;
   readonly reason: (reason: ReasonCode, params: ReasonParams) => string;
 }
 
-/** What programs need that read text: that of output that goes through a pipe, and that of files. */
+/** The formatters needed by programs that process text from pipes or files. */
 export interface PromptReader extends PromptTexts {
-  /** A line of cluster.log as the file has it. */
+  /** Formats a line as it appears in cluster.log. */
   readonly logLine: (line: ClusterLogLine) => string;
 }
 
-/** What a program is given. */
 export interface ProgramCall {
   readonly world: World;
   readonly at: PromptPlace;
   readonly reader: PromptReader;
-  /** The lines that come through a pipe; null = there is none. */
+  /** The piped input lines, or null if there is no pipe. */
   readonly input: readonly string[] | null;
-  /** The words after the program's name, quotes kept. */
+  /** The arguments after the program name, including any quotes. */
   readonly words: readonly string[];
-  /** The line after the program's name as it was typed. */
+  /** The unparsed text after the program name. */
   readonly rest: string;
 }
 
-/** A program of the simulated Windows. */
+/** A simulated Windows command-line program. */
 export type Program = (call: ProgramCall) => Answer;
 
-/** What a program answers: the parts of a run that differ from "nothing". */
+/** A program's response. Omitted fields default to doing nothing. */
 export type Answer = Partial<Omit<PromptRun, 'outcome'>> & {
-  /** Output that does not depend on commands. */
+  /** Fixed output, used when there is no `outcome` function. */
   readonly output?: readonly PromptLine[];
   readonly exitCode?: number;
   readonly outcome?: PromptRun['outcome'];

@@ -1,7 +1,7 @@
 import type { PromptColumn, PromptLine, PromptText, PromptTexts } from './prompt-types.ts';
 import type { PromptKey } from './text-keys.ts';
 
-/** Output as lines of text in one width of letter: sentences in the reader's language, tables in the product's columns. */
+/** Renders output as localized lines of monospaced text. */
 export function renderOutput(output: readonly PromptLine[], texts: PromptTexts): readonly string[] {
   return output.flatMap((line) => {
     if (line.kind === 'raw') return line.text.split('\n');
@@ -12,7 +12,7 @@ export function renderOutput(output: readonly PromptLine[], texts: PromptTexts):
   });
 }
 
-/** Width of a label with its dots. */
+/** The width of a field label, including its dot leader. */
 const labelWidth = 36;
 
 function renderField(label: PromptKey, value: PromptText, texts: PromptTexts): string {

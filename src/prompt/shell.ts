@@ -12,20 +12,20 @@ import type {
 } from './prompt-types.ts';
 import { bare, hasOutsideQuotes, splitWords } from './tokens.ts';
 
-/** Exit code of the shell for a program that it does not find. */
+/** The exit code that cmd.exe uses for an unrecognized command. */
 const notFound = 9009;
 
-/** Where a window that has just been opened stands. */
+/** Returns the shell state for a newly opened window. */
 export function homeOf(node: string): PromptPlace {
   return { node, cwd: 'C:\\', errorLevel: 0 };
 }
 
-/** The prompt itself, `C:\>`. */
+/** Returns the prompt string, such as `C:\>`. */
 export function promptText({ cwd }: PromptPlace): string {
   return `${cwd}>`;
 }
 
-/** Who has no texts reads the names of the texts. */
+/** The fallback formatter, which returns message keys untranslated. */
 const withoutTexts: PromptReader = {
   text: (key) => key,
   reason: (reason) => reason,
@@ -33,8 +33,8 @@ const withoutTexts: PromptReader = {
 };
 
 /**
- * Reads one line as the command prompt of a server would: what it prints, which commands of the menus it stands for
- * and what it waits for. Changes nothing; whoever calls gives the commands and then asks for the outcome.
+ * Interprets a command line without side effects. The caller submits the returned commands, waits if
+ * required, and then calls `outcome`.
  */
 export function runLine(
   world: World,
@@ -59,14 +59,18 @@ export function runLine(
 function runOf(world: World, at: PromptPlace, answer: Answer): PromptRun {
   const { output = [], exitCode = 0, opening = [], waitFor = null, effect = 'none', place = at } = answer;
   const given = (answer.commands ?? []).map((command) => atDesk(command, at.node));
-  // A line is done whole or not at all: if one of its commands is refused, only that one is given, for the record.
+  // A command line is all or nothing. If any command would be rejected, submit only that one so that the
+  // rejection is logged.
   const refused = given.find((command) => !queryCommand(world, command).ok);
   const commands = given.length > 1 && refused !== undefined ? [refused] : given;
   const fixed: PromptOutcome = { output, exitCode };
   return { commands, opening, waitFor, effect, place, outcome: answer.outcome ?? (() => fixed) };
 }
 
-/** Why a line cannot be begun: redirection, an empty part, or a program behind a pipe that reads from none. */
+/**
+ * Returns an error for redirection, `&`, an empty pipeline stage or a program that cannot read from a pipe.
+ * Otherwise returns null.
+ */
 function lineProblem(line: string, behindPipes: readonly string[]): Answer | null {
   if (hasOutsideQuotes(line, '<>&')) return printed([say('shell.noPipes')], 1);
   if (partsOf(line).length > 1 && partsOf(line).some((part) => part.trim() === '')) return badPipe;
@@ -74,7 +78,7 @@ function lineProblem(line: string, behindPipes: readonly string[]): Answer | nul
   return reads ? null : printed([say('shell.noPipes')], 1);
 }
 
-/** The program that is meant, its words, and the rest of the line. */
+/** Splits a command line into the program name, its arguments and the unparsed remainder. */
 function programCall(line: string): Pick<ProgramCall, 'words' | 'rest'> & { name: string; first: string } {
   const [first = '', ...words] = splitWords(line);
   return { name: programName(first), first, words, rest: line.slice(line.indexOf(first) + first.length) };
@@ -88,7 +92,10 @@ function answerTo(where: Pick<ProgramCall, 'world' | 'at' | 'reader' | 'input'>,
   return program({ ...where, words, rest });
 }
 
-/** `C:\Windows\cluster\CLUSTER.EXE` and `cluster` are the same program; `Q:` is the change of drive; `cd..` and `cd\` need no space. */
+/**
+ * Normalizes a program name by removing its path and extension. Drive changes, `cd..`, `cd\` and `echo.` are
+ * special cases.
+ */
 function programName(word: string): string {
   const plain = bare(word).toLowerCase();
   if (/^[a-z]:$/.test(plain) || /^cd(\.\.|\\)$/.test(plain)) return plain;

@@ -1,6 +1,8 @@
-/** Every text that the simulated programs print, by its key in the language files. The window checks that each has a text. */
+/**
+ * The translation keys of all simulated program output. The Command Prompt window checks that each has a
+ * translation.
+ */
 export const promptKeys = [
-  // shell
   'shell.notRecognized',
   'shell.noPipes',
   'shell.badSyntax',
@@ -8,7 +10,6 @@ export const promptKeys = [
   'shell.noFolder',
   'shell.echoIsOn',
   'shell.help',
-  // error
   'error.heading',
   'error.netHeading',
   'error.e1',
@@ -87,7 +88,6 @@ export const promptKeys = [
   'error.e5898',
   'error.e5900',
   'error.e5908',
-  // usage
   'usage.see',
   'usage.unknownObject',
   'usage.unknownOption',
@@ -104,7 +104,6 @@ export const promptKeys = [
   'usage.missingClusterName',
   'usage.twoPasswords',
   'usage.badPath',
-  // property
   'property.unknown',
   'property.readOnly',
   'property.noValue',
@@ -114,7 +113,6 @@ export const promptKeys = [
   'property.typeD',
   'property.typeS',
   'property.typeM',
-  // column
   'column.node',
   'column.nodeId',
   'column.status',
@@ -131,7 +129,6 @@ export const promptKeys = [
   'column.device',
   'column.maxLogSize',
   'column.object',
-  // listing
   'listing.allNodes',
   'listing.node',
   'listing.allGroups',
@@ -153,7 +150,6 @@ export const promptKeys = [
   'listing.allCheckpoints',
   'listing.properties',
   'listing.netPriority',
-  // node
   'node.pausing',
   'node.resuming',
   'node.evicting',
@@ -161,7 +157,6 @@ export const promptKeys = [
   'node.starting',
   'node.stopping',
   'node.done',
-  // group
   'group.creating',
   'group.deleting',
   'group.renaming',
@@ -170,7 +165,6 @@ export const promptKeys = [
   'group.bringingOnline',
   'group.moving',
   'group.badWindow',
-  // resource
   'resource.creating',
   'resource.deleting',
   'resource.renaming',
@@ -187,15 +181,12 @@ export const promptKeys = [
   'resource.maintenanceIsOn',
   'resource.maintenanceIsOff',
   'resource.maintenanceNeedsDisk',
-  // resourceType
   'resourceType.creating',
   'resourceType.deleting',
   'resourceType.setting',
   'resourceType.noLibrary',
-  // network
   'network.renaming',
   'network.setting',
-  // cluster
   'cluster.creating',
   'cluster.created',
   'cluster.working',
@@ -212,7 +203,6 @@ export const promptKeys = [
   'cluster.versionName',
   'cluster.version',
   'cluster.vendor',
-  // net
   'net.moreHelp',
   'net.starting',
   'net.startedWell',
@@ -227,7 +217,6 @@ export const promptKeys = [
   'net.alias',
   'net.member',
   'net.membersOf',
-  // ping
   'ping.noHost',
   'ping.heading',
   'ping.replies',
@@ -237,7 +226,6 @@ export const promptKeys = [
   'ping.badParameter',
   'ping.badOption',
   'ping.needsNumber',
-  // ipconfig
   'ipconfig.heading',
   'ipconfig.adapter',
   'ipconfig.hostName',
@@ -260,7 +248,6 @@ export const promptKeys = [
   'ipconfig.secondaryWins',
   'ipconfig.netbios',
   'ipconfig.disabled',
-  // nbtstat
   'nbtstat.name',
   'nbtstat.type',
   'nbtstat.status',
@@ -270,7 +257,6 @@ export const promptKeys = [
   'nbtstat.remoteTable',
   'nbtstat.noNames',
   'nbtstat.notFound',
-  // chkdsk
   'chkdsk.type',
   'chkdsk.label',
   'chkdsk.badParameter',
@@ -282,17 +268,14 @@ export const promptKeys = [
   'chkdsk.stage3',
   'chkdsk.clean',
   'chkdsk.total',
-  // convert
   'convert.already',
   'convert.onlyNtfs',
   'convert.complete',
-  // time
   'time.invalid',
   'netTime.current',
   'w32tm.sending',
   'w32tm.done',
   'w32tm.noData',
-  // systeminfo
   'systeminfo.host',
   'systeminfo.system',
   'systeminfo.version',
@@ -302,13 +285,11 @@ export const promptKeys = [
   'systeminfo.edition.datacenter',
   'systeminfo.edition.standard',
   'systeminfo.edition.web',
-  // mountvol
   'mountvol.heading',
   'mountvol.noPlace',
   'mountvol.noVolume',
   'mountvol.systemVolume',
   'mountvol.hasLetter',
-  // reg
   'reg.done',
   'reg.noKey',
   'reg.noValue',
@@ -318,19 +299,16 @@ export const promptKeys = [
   'reg.incomplete',
   'reg.exists',
   'reg.defaultValue',
-  // shutdown
   'shutdown.bad',
   'shutdown.target',
   'shutdown.restarting',
   'shutdown.shuttingDown',
   'shutdown.noDelay',
-  // files
   'file.denied',
   'file.notFound',
   'find.badParameter',
   'find.nothingToRead',
   'find.noFile',
-  // help
   'sc.openFailed',
   'sc.badStart',
   'sc.done',
@@ -393,5 +371,4 @@ export const promptKeys = [
   'help.shutdown',
 ] as const;
 
-/** Key of such a text. */
 export type PromptKey = (typeof promptKeys)[number];

@@ -1,4 +1,7 @@
-/** Splits a line at white space outside quotes; the quotes stay in the words. A quote that is never closed reaches to the end. */
+/**
+ * Splits a line at unquoted whitespace and preserves the quotes. An unterminated quote extends to the end of
+ * the line.
+ */
 export function splitWords(line: string): readonly string[] {
   const words: string[] = [];
   let word = '';
@@ -13,7 +16,7 @@ export function splitWords(line: string): readonly string[] {
   return word === '' ? words : [...words, word];
 }
 
-/** The places of these characters outside quotes. */
+/** Returns the indexes of unquoted separators. */
 function placesOf(word: string, separators: string): readonly number[] {
   const places: number[] = [];
   let quoted = false;
@@ -24,7 +27,7 @@ function placesOf(word: string, separators: string): readonly number[] {
   return places;
 }
 
-/** The parts before and after the first of these characters outside quotes; the second is null when there is none. */
+/** Splits at the first unquoted separator. `tail` is null if there is none. */
 export function cut(word: string, separators: string): readonly [head: string, tail: string | null] {
   const [at] = placesOf(word, separators);
   if (at === undefined) return [word, null];
@@ -32,7 +35,7 @@ export function cut(word: string, separators: string): readonly [head: string, t
   return [chars.slice(0, at).join(''), chars.slice(at + 1).join('')];
 }
 
-/** The parts between these characters outside quotes, without their quotes. */
+/** Splits at every unquoted separator, then unquotes and trims each part. */
 export function listOf(word: string, separators = ','): readonly string[] {
   const chars = [...word];
   const ends = [...placesOf(word, separators), chars.length];
@@ -42,22 +45,24 @@ export function listOf(word: string, separators = ','): readonly string[] {
   });
 }
 
-/** Whether one of these characters stands outside quotes. */
+/** Whether the line contains any of these characters outside quotes. */
 export function hasOutsideQuotes(line: string, separators: string): boolean {
   return placesOf(line, separators).length > 0;
 }
 
-/** The word without its quotes. */
 export function bare(word: string): string {
   return word.replaceAll('"', '');
 }
 
-/** Whether the word is an option: it begins with a slash or a hyphen and a letter or question mark. */
+/** Whether the token starts with a slash or hyphen, followed by a letter or question mark. */
 export function isOption(word: string): boolean {
   return /^[/-][A-Za-z?]/.test(word);
 }
 
-/** Whether `typed` is a name spelt `key[word]`: the part before the bracket, or more of it. */
+/**
+ * Whether `typed` matches a pattern such as `key[word]`, in which the bracketed suffix can be shortened or
+ * omitted.
+ */
 export function spells(pattern: string, typed: string): boolean {
   const [least = '', more = ''] = pattern.split(/[[\]]/);
   const lower = typed.toLowerCase();

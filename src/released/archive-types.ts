@@ -1,7 +1,10 @@
 import type { CompiledLevel } from '#levels';
 import type { continueSession, createSession, MedalCriteria, openSave } from '#session';
 
-/** What `scripts/release/archive-release.ts` exports from a release. Its sessions never leave this folder. */
+/**
+ * The engine API that `scripts/release/archive-release.ts` exports from a release. Its sessions must not be
+ * used outside this folder.
+ */
 export interface ArchivedEngine {
   readonly createSession: typeof createSession;
   readonly continueSession: typeof continueSession;

@@ -21,7 +21,10 @@ export async function loadArchivedEngine(rules: number): Promise<ArchivedEngine 
 }
 
 interface PlayedLevel extends Pick<SaveFile, 'levelId' | 'levelHash' | 'seed'> {
-  /** The level as the run stored it, if it did. Its solution must match too, because the solution affects the medal. */
+  /**
+   * The copy of the level stored with the run, if any. Its solution must also match, because it affects the
+   * medal.
+   */
   readonly level?: CompiledLevel;
 }
 

@@ -1,5 +1,5 @@
 import type { Result } from '#kernel';
 import type { Lived, SaveError } from '#session';
 
-/** Lives through a save of the first release under its own rules and with its own levels. */
+/** Replays a save from the first release, using that release's rules and levels. */
 export function liveThrough(save: unknown): Result<Lived, SaveError>;

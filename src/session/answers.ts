@@ -4,19 +4,22 @@ import { playScript } from './play-script.ts';
 import type { Session } from './session-types.ts';
 import { canStart, startWorld } from './start-world.ts';
 
-/** What an answer to a case comes to. */
+/** The result of playing one approach to a level. */
 export interface AnswerCost {
   readonly lostUserMs: number;
   readonly isWon: boolean;
 }
 
-/** The right answer to a case, and the tempting ones that fare worse in it. */
+/** Compares the reference solution (`right`) with plausible alternatives that perform worse (`tempting`). */
 export interface Answers {
   readonly right: AnswerCost;
   readonly tempting: readonly (AnswerCost & { readonly id: string })[];
 }
 
-/** Plays the case of a run with its solution and with each tempting answer. Null where none of those does any harm. */
+/**
+ * Plays the reference solution and each alternative approach on this seed. Returns null if no alternative
+ * performs worse.
+ */
 export function answersTo({ level, seed }: Pick<Session, 'level' | 'seed'>): Answers | null {
   if (level.tempting === undefined || !canStart(level, seed)) return null;
   const costOf = (script: readonly ScriptedCommand[]): AnswerCost => {

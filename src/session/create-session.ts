@@ -23,14 +23,17 @@ import type { Base, Frame, Session } from './session-types.ts';
 import { beginningOf, startWorld } from './start-world.ts';
 import { advance, type Checkpoint, relive, Timeline } from './timeline.ts';
 
-/** Starts a level with a seed: the world at its first instant and an empty log. */
+/** Starts a new session at time 0 with an empty log. */
 export function createSession(options: { readonly level: CompiledLevel; readonly seed: number }): Session {
   const { seed } = options;
   const level = dealLevel(options.level, seed);
   return beginAt(level, seed, startWorld(level, seed), null, null);
 }
 
-/** Goes on from a world that older rules have left; `report`: of a run that had ended under them. */
+/**
+ * Resumes from a world that was migrated from earlier rules. Pass `report` if the run finished under those
+ * rules.
+ */
 export function continueSession(
   level: CompiledLevel,
   seed: number,
@@ -53,8 +56,8 @@ function beginAt(
 }
 
 /**
- * A session that has lived through a log up to an instant, from the level's start or from a base. Throws what the engine
- * throws when log and level do not fit.
+ * Rebuilds a session by replaying a log up to `at`, starting from `base` or from the start of the level.
+ * Throws if the log is incompatible with the level.
  */
 export function restoreSession(
   of: CompiledLevel,
@@ -82,7 +85,10 @@ interface Past {
   readonly takenBack: number;
 }
 
-/** Commands before the log have numbers of their own, and may have been refused as well. */
+/**
+ * Returns the accepted trainee commands. Skips events that predate the log, because their sequence numbers
+ * overlap with the log's.
+ */
 function doneByTrainees(session: Session): readonly Envelope<Command>[] {
   const events = session.frame().world.events.slice(beginningOf(session).events.length);
   const refused = new Set(events.flatMap(({ type, data }) => (type === 'command.refused' ? [data.seq] : [])));
@@ -95,15 +101,15 @@ class LiveSession implements Session {
   readonly base: Base | null;
   private world: World;
   private entries: Envelope<Command>[];
-  /** What trainees have done; null when the log has changed since. */
+  /** The cached result of `deeds()`, cleared whenever the log changes. */
   private done: readonly Envelope<Command>[] | null = null;
   private timeline: Timeline;
   private timesTakenBack: number;
   private newest: Frame;
-  /** How many events have been published: the list itself may have grown since. */
+  /** The number of events published so far. Tracked separately because the event list grows in place. */
   private eventCount: number;
   private readonly listeners = new Set<(frame: Frame) => void>();
-  /** Tables of the newest world that nobody has been given yet. */
+  /** Tables that have not been exposed to callers and can therefore be modified in place. */
   private own = new OwnTables();
   private reported: { readonly world: World; readonly report: ScoreReport } | null;
   private readonly hasher = new IncrementalHasher();
@@ -136,9 +142,10 @@ class LiveSession implements Session {
   }
 
   submit(given: Command, actor: Actor = 'trainee:1'): Verdict {
-    // A finished run is a record: nothing is added to it. To go on from an earlier instant there is `fork`.
+    // A finished run is read-only. Use `fork` to continue from an earlier time.
     if (this.world.goal.outcome !== 'running') return refused('run.ended');
-    // What could not be read again, or was nobody's to give, would spoil the log: it does not get into it.
+    // Malformed and unauthorized commands are not logged, because they would make the save impossible to
+    // open.
     const parsed = parseCommand(given);
     if (!parsed.ok) return refused('command.malformed', { problem: describeProblem(parsed.error) });
     const command = parsed.value;
@@ -207,7 +214,7 @@ class LiveSession implements Session {
   report(): ScoreReport {
     const { world, level } = this;
     if (this.reported?.world !== world) {
-      // The floor costs whole runs, so it is only looked for once there is a medal to give.
+      // Computing par requires extra simulation runs, so defer it until the run has ended.
       const floorUserMs = world.goal.outcome === 'running' ? null : floorOf(this);
       const margins = this.base?.criteria?.margins;
       const report = scoreReport(world, { horizonMs: level.horizonMs, floorUserMs, margins });
@@ -242,7 +249,7 @@ class LiveSession implements Session {
     });
   }
 
-  /** Runs in which nothing was taken back do not speak of it. */
+  /** Returns the undo count for saves and reports. The field is omitted when the count is zero. */
   private inRecord(): { readonly takenBack?: number } {
     return this.timesTakenBack === 0 ? {} : { takenBack: this.timesTakenBack };
   }

@@ -4,8 +4,8 @@ import { type CompiledLevel, type LevelText, levelHashOf, type Twist, type Twist
 import { once } from './once.ts';
 
 /**
- * The level as a seed has it: what was drawn stands in its past and among its faults, and its solution has the steps for that
- * alone. A level that draws nothing is the same for every seed.
+ * Selects a level's variants for a seed. Merges in their setup steps and faults, and removes solution steps
+ * that belong to other variants. A level without variants is returned unchanged.
  */
 export const dealLevel = once((level: CompiledLevel, seed: number): CompiledLevel => {
   const { twists, ...rest } = level;
@@ -34,7 +34,7 @@ export const dealLevel = once((level: CompiledLevel, seed: number): CompiledLeve
   };
 });
 
-/** Steps, or answers, without those that are for what was not drawn. */
+/** Removes items that apply only to a variant that was not selected. */
 export function stepsFor<T extends { readonly for?: string }>(
   drawn: readonly string[],
   script: readonly T[],
@@ -42,16 +42,19 @@ export function stepsFor<T extends { readonly for?: string }>(
   return script.filter((step) => step.for === undefined || drawn.includes(step.for));
 }
 
-/** In the order of the file, so that the past reads as it was written. */
+/** Selects variants from a pool. Preserves file order, so setup steps run in the order they were written. */
 function drawFrom({ draw, from }: TwistPool, seed: number, stream: string) {
   const chosen = new Set(shuffled(from, seed, stream).slice(0, draw));
   return from.filter((twist) => chosen.has(twist));
 }
 
-/** What a hint lists where it says so: the mistakes that were drawn. What fails is not among them. */
+/**
+ * A hint placeholder that expands to the selected variants' misconfigurations. Variants without setup steps
+ * are not listed.
+ */
 const MISTAKES = '{twists}';
 
-/** Texts as this case has them. */
+/** Adapts a level's hints and tickets to the selected variants. */
 function inThisCase(text: LevelText, drawn: readonly Twist[]): LevelText {
   const mistakes = drawn.flatMap(({ id, past }) => (past.length > 0 ? (text.twists?.[id] ?? []) : []));
   const filled = (hint: LevelText['objectives'][string]['hints'][number]) =>
@@ -63,7 +66,7 @@ function inThisCase(text: LevelText, drawn: readonly Twist[]): LevelText {
   };
 }
 
-/** For each twist that brings faults or deeds, the id of the first of them. */
+/** Maps each variant to the ID of its first fault or colleague action, if it has one. */
 function broughtBy(drawn: readonly Twist[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
     drawn.flatMap(({ id, faults, colleagues = [] }) =>
@@ -72,7 +75,9 @@ function broughtBy(drawn: readonly Twist[]): Readonly<Record<string, string>> {
   );
 }
 
-/** Tickets that were written for a twist, by what it brings. */
+/**
+ * Makes each variant's ticket also available under the ID of the variant's first fault or colleague action.
+ */
 function byFault(tickets: NonNullable<LevelText['tickets']>, drawn: readonly Twist[]) {
   const ofTwists = Object.entries(broughtBy(drawn)).flatMap(([twist, fault]) => {
     const ticket = tickets[twist];
@@ -81,7 +86,10 @@ function byFault(tickets: NonNullable<LevelText['tickets']>, drawn: readonly Twi
   return { ...tickets, ...Object.fromEntries(ofTwists) };
 }
 
-/** The twists that were drawn and have come about: a fault may never strike, and a colleague may be refused. */
+/**
+ * Returns the selected variants that took effect. A fault might never occur, and a colleague's command might
+ * be rejected.
+ */
 export function twistsMet({ drawn = [], brings = {} }: CompiledLevel, { events }: World): readonly string[] {
   const begun = new Set(events.map(troubleBegunBy));
   return drawn.filter((id) => brings[id] === undefined || begun.has(brings[id]));

@@ -4,23 +4,23 @@ import type { LevelObjective } from '#levels';
 import type { Session } from './session-types.ts';
 import { beginningOf } from './start-world.ts';
 
-/** How an objective stands for the trainee. */
+/** An objective's status as shown to the trainee. */
 export interface ObjectiveView {
   readonly id: string;
   readonly state: 'met' | 'open' | 'later';
-  /** Simulated ms at which it was met. */
+  /** The simulated time at which the objective was met, or null if it has not been met. */
   readonly metAtMs: number | null;
-  /** Hint stages that the trainee has asked for, and how many there are. */
+  /** The number of hints revealed so far, out of `hints`. */
   readonly hintsShown: number;
   readonly hints: number;
-  /** What is asked for, and how much of it is so now. */
+  /** The objective's condition. */
   readonly need: Need;
   readonly progress: Progress;
-  /** What leads there, in order; empty where the objective is a step by itself. */
+  /** The objective's steps, in order. Empty if it is not divided into steps. */
   readonly steps: readonly StepView[];
 }
 
-/** How a step on the way to an objective stands. It ticks itself, and opens again when what it asks for is gone. */
+/** The status of an objective step. It reverts to incomplete if its condition stops being true. */
 export interface StepView {
   readonly id: string;
   readonly isDone: boolean;
@@ -28,26 +28,29 @@ export interface StepView {
   readonly progress: Progress;
 }
 
-/** Tells what to do next and hands out hints one stage at a time. Hints cost nothing: they are there to be used. */
+/** Tracks objective progress and reveals hints one at a time. Hints do not affect the score. */
 export interface Director {
   objectives(): readonly ObjectiveView[];
-  /** The first objective that can be worked on; null when all are met. */
+  /** Returns the first open objective, or null if all are met. */
   current(): ObjectiveView | null;
-  /** Shows the next stage of an objective's hints; false when there is none. */
+  /** Reveals the objective's next hint. Returns false if there are no more. */
   revealHint(objective: string): boolean;
   subscribe(listener: () => void): () => void;
-  /** Stages shown so far, by objective: kept with the run. */
+  /** Returns the number of revealed hints per objective, for storing with the run. */
   shown(): Readonly<Record<string, number>>;
 }
 
-/** Starts a director on a session; `shown` are the stages of an earlier sitting. */
+/** Creates a tracker for a session. `hintCounts` restores the hints revealed before the run was saved. */
 export function createDirector(session: Session, shown: Readonly<Record<string, number>> = {}): Director {
   const revealed = new Map(Object.entries(shown));
   const listeners = new Set<() => void>();
   const shownOf = new Map(session.level.objectives.map((objective) => [objective.id, objective]));
   let last: { readonly world: World; readonly views: readonly ObjectiveView[] } | null = null;
   const known = new Map<SimTime, World>();
-  /** Without what was done at that very instant: in a pause that can be much. */
+  /**
+   * Returns the world just before `at`. This excludes all commands issued at `at`, of which there can be many
+   * while the game is paused.
+   */
   const worldBefore = (at: SimTime): World => {
     const world = known.get(at) ?? (at === 0 ? beginningOf(session) : session.worldAt(ms(at - 1)));
     known.set(at, world);
@@ -88,7 +91,7 @@ function objectiveViews(
   return objectives.map(({ id, metAt, after, predicate }) => {
     const { hints = 0, steps = [] } = shownOf.get(id) ?? {};
     const isOpen = metAt === null && after.every((other) => met.has(other));
-    // What has to be mended is counted from the moment at which it was asked for.
+    // Repair progress is measured against the state when the objective opened.
     const opened = () => worldBefore(ms(Math.max(0, ...after.map((other) => met.get(other) ?? 0))));
     const before = isOpen ? opened : () => world;
     return {

@@ -1,6 +1,6 @@
 import type { DomainEvent, DomainEventType } from '#domain';
 
-/** Nobody orders these: whoever began it, something does not do what it should. */
+/** Events that are failures regardless of their cause. */
 const neverMeant: ReadonlySet<DomainEventType> = new Set<DomainEventType>([
   'computer.hung',
   'computer.systemDiskFailed',
@@ -14,7 +14,10 @@ const neverMeant: ReadonlySet<DomainEventType> = new Set<DomainEventType>([
   'job.failed',
 ]);
 
-/** These follow from orders as well: whoever moves a group or holds a power button knows of them. */
+/**
+ * Events that are failures unless the trainee caused them, for example by moving a group or holding a power
+ * button.
+ */
 const unlessOrdered: ReadonlySet<DomainEventType> = new Set<DomainEventType>([
   'users.lost',
   'mail.waits',
@@ -23,10 +26,10 @@ const unlessOrdered: ReadonlySet<DomainEventType> = new Set<DomainEventType>([
   'node.poisoned',
 ]);
 
-/** What one failure brings with it within this time, in simulated ms, is no news. */
+/** Further events from the same failure are suppressed within this period of simulated time. */
 const QUIET_MS = 120_000;
 
-/** Whether an event is a failure: what a fault does that leaves a mark, and what goes wrong without having been ordered. */
+/** Whether an event is an unintended malfunction, or a warning or error caused by a fault. */
 export function isFailure(event: DomainEvent): boolean {
   if (neverMeant.has(event.type)) return true;
   const ordered = event.cause.kind === 'command' && event.cause.actor.startsWith('trainee');
@@ -34,17 +37,17 @@ export function isFailure(event: DomainEvent): boolean {
   return event.cause.kind === 'fault' && (event.severity === 'warning' || event.severity === 'error');
 }
 
-/** Tells which failures are news. The watch is a view of the run: it changes nothing in it and is not kept. */
+/** Detects new failures. It does not modify the run, and its state is not saved. */
 export interface FailureWatch {
-  /** The failure among these events that nobody has been told of yet; users without mail before all else. */
-  newsIn(events: readonly DomainEvent[]): DomainEvent | null;
+  /** Returns an unreported failure from these events, or null. Outages take priority. */
+  findNewFailure(events: readonly DomainEvent[]): DomainEvent | null;
 }
 
-/** Starts watching. One failure is told once, and once more when it costs users their mail. */
+/** Creates a detector that reports each failure once, and again if it causes an outage. */
 export function watchFailures(): FailureWatch {
   const heard = new Map<string, number>();
   return {
-    newsIn(events) {
+    findNewFailure(events) {
       const news = events.filter(isFailure).filter((event) => {
         const key = keyOf(event);
         const before = heard.get(key);
@@ -58,7 +61,7 @@ export function watchFailures(): FailureWatch {
 
 const costsMail = ({ type }: DomainEvent): boolean => type === 'users.lost';
 
-/** Two events belong to one failure when the same thing began them. */
+/** Returns the deduplication key. Events with the same root cause belong to the same failure. */
 function keyOf(event: DomainEvent): string {
   const { cause } = event;
   const begun = cause.kind === 'fault' ? cause.fault : cause.kind === 'command' ? String(cause.seq) : '';

@@ -7,10 +7,10 @@ import { playMended } from './spared/play-mended.ts';
 import { stoodBeforeOutages } from './spared/stood.ts';
 import { canStart, startWorld } from './start-world.ts';
 
-/** How the reference solution fares on a seed. */
+/** The result of playing the reference solution on one seed. */
 interface Reference {
   readonly lostUserMs: number;
-  /** What the cluster took after each fault, in user-ms. */
+  /** Downtime during detection and failover for each fault, in user-milliseconds. */
   readonly automatic: ReadonlyMap<string, number>;
   readonly met: ReadonlyMap<string, string>;
   readonly tries: readonly Try[];
@@ -20,10 +20,10 @@ const references = new WeakMap<CompiledLevel, Map<number, Reference | null>>();
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 
-/** Whether it was the cluster that people waited for, and nobody's help. */
+/** Whether the downtime was spent on automatic recovery, rather than waiting for an administrator. */
 const isAutomatic = ({ kind }: CauseLine): boolean => kind === 'detection' || kind === 'failover';
 
-/** What each fault cost, in user-ms. */
+/** Totals downtime by fault, in user-milliseconds. */
 function byFault(causes: readonly CauseLine[]): ReadonlyMap<string, number> {
   const losses = new Map<string, number>();
   for (const { cause, userMs } of causes)
@@ -31,7 +31,9 @@ function byFault(causes: readonly CauseLine[]): ReadonlyMap<string, number> {
   return losses;
 }
 
-/** What each fault met: what it hit, and where the groups had last come online. */
+/**
+ * Describes the circumstances of each fault: its target, and the node on which each group last came online.
+ */
 function metBy({ events }: World): ReadonlyMap<string, string> {
   const owners: Record<string, string> = {};
   const met = new Map<string, string>();
@@ -42,7 +44,10 @@ function metBy({ events }: World): ReadonlyMap<string, string> {
   return met;
 }
 
-/** Faults after which a virtual server was sent to a node that could not take it, and on from there: somebody had not said where it may go. */
+/**
+ * Returns the faults after which the same EVS failed over more than once. This indicates that its owner
+ * settings sent it to a node that could not host it.
+ */
 function detours(world: World): ReadonlySet<string> {
   const groups = rows(world, 'evs').map(({ group }) => group);
   const sent = new Set<string>();
@@ -60,7 +65,9 @@ function detours(world: World): ReadonlySet<string> {
 const accountOf = (world: World, { horizonMs }: CompiledLevel) =>
   scoreReport(world, { horizonMs, floorUserMs: null });
 
-/** Plays the reference solution once for each seed; null when it does not win. */
+/**
+ * Plays the reference solution and caches the result by seed. Returns null if it does not complete the level.
+ */
 function referenceOf(level: CompiledLevel, seed: number): Reference | null {
   const known = references.get(level) ?? new Map<number, Reference | null>();
   references.set(level, known);
@@ -81,7 +88,10 @@ function referenceOf(level: CompiledLevel, seed: number): Reference | null {
   return reference;
 }
 
-/** What good practice cost: besides what the reference solution does, each virtual server may be tried once, and come home again. */
+/**
+ * Returns the downtime allowance for test failovers. In addition to the reference solution's tests, each EVS
+ * may be moved once and moved back.
+ */
 function practiceOf(tries: readonly Try[], known: readonly Try[]): number {
   const servers = [...new Set(tries.map(({ evs }) => evs))];
   return sumOf(
@@ -95,8 +105,10 @@ function practiceOf(tries: readonly Try[], known: readonly Try[]): number {
 }
 
 /**
- * User-ms that nobody is blamed for in this run; null when unknown. It is what the reference solution loses on the seed, or more when
- * good practice came before the first fault: what that cost, and what the cluster then needed by itself with nothing standing weak.
+ * Computes par in user-milliseconds, or null if it is unknown. Par is the reference solution's downtime on
+ * this seed, plus an allowance for test failovers before the first fault. If a fault occurred in different
+ * circumstances, par also accounts for the time that automatic recovery would take there without any
+ * weaknesses.
  */
 function floorUnderCurrentRules(session: Session): number | null {
   const { level, seed } = session;
@@ -108,7 +120,8 @@ function floorUnderCurrentRules(session: Session): number | null {
     ([fault, met]) => practice > 0 || reference.met.get(fault) !== met,
   );
   if (otherwise.length === 0) return reference.lostUserMs + practice;
-  // Without failback the groups would have stood elsewhere, and the fault would have met others.
+  // Leave immediate failback unchanged. Fixing it would put the groups on different nodes and change what the
+  // fault affects.
   const stood = stoodBeforeOutages(session, 'fault').filter(({ weakness }) => weakness !== 'failbackAtOnce');
   const { causes } = accountOf(stood.length === 0 ? world : playMended(session, stood), level);
   const needed = byFault(causes.filter(isAutomatic));
@@ -122,7 +135,10 @@ function floorUnderCurrentRules(session: Session): number | null {
   return reference.lostUserMs + Math.max(0, practice + sumOf(changes));
 }
 
-/** The unavoidable loss. A migrated run may have had its outage under either rules, so it gets the higher figure. */
+/**
+ * Returns the run's par in user-milliseconds, or null if it is unknown. A migrated run gets the higher of the
+ * old and new values, because its outage could have occurred under either rules version.
+ */
 export function floorOf(session: Session): number | null {
   const current = floorUnderCurrentRules(session);
   const original = session.base?.criteria?.floorUserMs ?? null;

@@ -1,6 +1,6 @@
 import type { CompiledLevel } from '#levels';
 
-/** Makes something of a level and a seed, once for each. */
+/** Memoizes a function by level identity and seed. */
 export function once<L extends CompiledLevel, T>(
   make: (level: L, seed: number) => T,
 ): (level: L, seed: number) => T {

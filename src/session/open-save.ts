@@ -19,12 +19,13 @@ import type { FirstSaveFile, SaveError, SaveFile, Session } from './session-type
 
 type Opened = Result<Session, SaveError>;
 
-/** What a log cannot tell of a run. */
+/** Saved state that cannot be reconstructed from the log. */
 type Kept = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
 
 /**
- * Opens a save: JSON text or its parsed value. Under the rules that it was played with it lives through the log again and
- * compares the hash; under newer ones it goes on from the world in it. Either a whole session or an error with its place.
+ * Opens a save from JSON text or a parsed value. If the rules version is unchanged, replays the log and
+ * verifies the hash. Otherwise, migrates the saved world and resumes from it. Errors include the path of the
+ * invalid field.
  */
 export function openSave(
   json: unknown,
@@ -43,7 +44,8 @@ export function openSave(
   if (save.version === 1) return openFirst(save, known, rules);
   if (save.level.id !== save.levelId) return fail('level', 'levelId', save.levelId);
   if (save.level.hash !== save.levelHash) return fail('levelChanged', 'levelHash', save.levelHash);
-  // A level that is the same by now may have better texts; one that was changed is played on as it was.
+  // If the level hash is unchanged, use the current level for its updated text. Otherwise, use the saved
+  // copy.
   const level =
     known?.hash === save.levelHash ? withSavedSolution(known, save.level) : { ...known, ...save.level };
   if (save.simVersion !== rules.version) return movedOn(save, level, rules);
@@ -80,12 +82,15 @@ function relived(save: FirstSaveFile | SaveFile, level: CompiledLevel, past: Kep
     const session = restoreSession(level, save.seed, save.log, ms(save.at), past);
     return session.hash() === save.hash ? ok(session) : fail('hash', 'hash', session.hash());
   } catch (error) {
-    // A log that the engine cannot live through was not written by it.
+    // A log that makes the engine throw cannot have been produced by the engine.
     return fail('hash', 'log', messageOf(error));
   }
 }
 
-/** The log means something else under other rules; the world is what had become of it. */
+/**
+ * Resumes from the saved world, because replaying the log under different rules could give a different
+ * result.
+ */
 function movedOn(save: SaveFile, level: CompiledLevel, rules: Rules): Opened {
   const found = hashOf(save.world);
   if (found !== save.hash) return fail('hash', 'world', found);

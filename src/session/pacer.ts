@@ -4,41 +4,44 @@ import { ms } from '#kernel';
 import { watchFailures } from './failures.ts';
 import type { Frame, Pace, Timed } from './session-types.ts';
 
-/** What the pacer needs of the world outside: a clock and a way to be called again soon. */
+/** The clock and frame scheduler that the pacer uses. */
 export interface PacerHost {
-  /** Real time in ms. */
+  /** Returns the real time in milliseconds. */
   now(): number;
-  /** Calls back once, with the next picture; returns the way to stop that. */
+  /** Schedules a callback for the next animation frame. Returns a function that cancels it. */
   schedule(callback: () => void): () => void;
 }
 
-/** Lets simulated time pass at a pace. The only place where real time meets simulated time. */
+/** Advances the simulation at the selected speed. This is the only link between real and simulated time. */
 export interface Pacer {
   pace(): Pace;
   setPace(pace: Pace): void;
-  /** A hidden page pauses; nothing is caught up afterwards. */
+  /** Pauses while the page is hidden. The simulation does not catch up afterward. */
   setHidden(hidden: boolean): void;
-  /** Tells when the pace changes by itself or by hand. */
+  /** Calls `listener` on every speed change, whether manual or automatic. */
   subscribe(listener: (pace: Pace) => void): () => void;
-  /** Whether a failure brings a fast pace down to real time; it does until told otherwise. */
+  /** Sets whether a failure reduces the speed to real time. Enabled by default. */
   setSlowsDown(slowsDown: boolean): void;
-  /** Tells which failure has just brought the pace down. */
+  /** Calls `listener` with the failure that caused a slowdown. */
   onSlowedDown(listener: (failure: DomainEvent) => void): () => void;
   stop(): void;
 }
 
-/** Real ms of simulation in one frame; the rest follows in the next. */
+/** The real-time budget for simulation in each frame. */
 const BUDGET_MS = 8;
-/** Longest real time that one frame may make up for: after a stall the game goes on, it does not leap. */
+/** Caps the elapsed real time per frame, so the simulation does not jump ahead after a stall. */
 const LONGEST_STEP_MS = 250;
-/** While nothing happens the clock moves in steps of this many real ms. */
+/** The real-time interval between clock updates while no events are due. */
 const IDLE_STEP_MS = 100;
-/** Furthest that `nextEvent` looks ahead, in simulated ms. */
+/** The maximum simulated time that `nextEvent` can skip. */
 const LOOK_AHEAD_MS = 24 * 3_600_000;
-/** The same while users wait for their mail and nothing is under way that could end it, or nothing is left to come but the end of the level: nobody loses a day by one press. */
+/**
+ * A shorter limit that keeps one click from wasting a simulated day. It applies during an outage with no
+ * recovery in progress, and when only the deadline remains.
+ */
 const SHORT_LOOK_AHEAD_MS = 5 * 60_000;
 
-/** Drives a session. Begins paused. */
+/** Creates a pacer that is initially paused. */
 export function createPacer(session: Timed, host: PacerHost): Pacer {
   return new SessionPacer(session, host);
 }
@@ -52,9 +55,9 @@ class SessionPacer implements Pacer {
   private readonly stopWatching: () => void;
   private slowsDown = true;
   private current: Pace = 'paused';
-  /** The pace to go back to after a jump to the next event. */
+  /** The speed to restore after skipping to the next event. */
   private beforeJump: Pace = 'paused';
-  /** Where a jump ends at the latest. */
+  /** The latest simulated time that the current skip can reach. */
   private jumpTo = 0;
   private hidden = false;
   private lastMs = 0;
@@ -63,7 +66,7 @@ class SessionPacer implements Pacer {
   constructor(session: Timed, host: PacerHost) {
     this.session = session;
     this.host = host;
-    // What is taken back has not been told yet when it happens again.
+    // Reset after an undo, so that a failure is reported again if it recurs.
     this.stopWatching = session.subscribe(({ jump }) => {
       if (jump) this.failures = watchFailures();
     });
@@ -116,7 +119,7 @@ class SessionPacer implements Pacer {
     this.current = 'paused';
   }
 
-  /** Keeps exactly one callback waiting while time is to pass. */
+  /** Keeps exactly one callback scheduled while the simulation is running. */
   private arrange(): void {
     this.cancel?.();
     this.cancel = null;
@@ -163,15 +166,15 @@ class SessionPacer implements Pacer {
     if (failure !== null && beforeJump !== 'paused' && beforeJump !== 1) this.slowDown(failure);
   }
 
-  /** Nothing is to come of itself any more before the time for the level is up. */
+  /** Whether no events are scheduled before the level's deadline. */
   private onlyEndIsLeft(): boolean {
     const next = this.session.nextEventAt();
     return next === null || next >= this.session.frame().world.goal.deadlineMs;
   }
 
-  /** The failure of a frame that calls for the trainee's eyes. */
+  /** Returns a new failure that should trigger a slowdown, or null. */
   private newsIn(frame: Frame): DomainEvent | null {
-    return this.slowsDown ? this.failures.newsIn(frame.events) : null;
+    return this.slowsDown ? this.failures.findNewFailure(frame.events) : null;
   }
 
   private slowDown(failure: DomainEvent): void {
@@ -179,7 +182,10 @@ class SessionPacer implements Pacer {
     for (const listener of [...this.slowedListeners]) listener(failure);
   }
 
-  /** Goes from event to event until the target, a stop, or the end of the budget. True when it was stopped. */
+  /**
+   * Advances one event at a time. Returns true if `stop` matched, the target was reached or the run ended,
+   * and false if the frame budget ran out.
+   */
   private advance(targetMs: number, stop: (frame: Frame) => boolean): boolean {
     const began = this.host.now();
     do {
@@ -193,12 +199,12 @@ class SessionPacer implements Pacer {
   }
 }
 
-/** Whether something happened that a person would want to be told. */
+/** Whether the frame contains an event that is visible to the user. */
 function isWorthStopping(frame: Frame): boolean {
   return frame.events.some((event) => event.severity !== 'debug');
 }
 
-/** Users are without mail, and neither long work nor a start or shutdown of a computer is under way. */
+/** Whether there is an outage and no job, startup or shutdown is in progress. */
 function waitsForHelp(world: World): boolean {
   const works =
     rows(world, 'job').some((job) => job.state === 'running') ||

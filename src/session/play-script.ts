@@ -5,12 +5,14 @@ import { runOn, type ScriptRun, type Stage } from './script-runner.ts';
 import type { Session } from './session-types.ts';
 import { advance } from './timeline.ts';
 
-/** Plays a script on a session as the actor `script`, then lets time pass until the run ends or until `untilMs`. */
+/**
+ * Runs a script in a session as the `script` actor, then advances until the run ends or `untilMs` is reached.
+ */
 export function runScript(session: Session, script: readonly ScriptedCommand[], untilMs: number): ScriptRun {
   return runOn(stageOf(session), script, untilMs);
 }
 
-/** A session as a stage. What is done there is the script's doing, or another's. */
+/** Adapts a session for running scripts. `actorOf` determines the actor that is logged for each command. */
 export function stageOf(session: Session, actorOf: (command: Command) => Actor = () => 'script'): Stage {
   return {
     world: () => session.frame().world,
@@ -21,7 +23,7 @@ export function stageOf(session: Session, actorOf: (command: Command) => Actor =
   };
 }
 
-/** Plays a script on a bare world: for the floor, where neither log nor checkpoints are wanted. */
+/** Runs a script directly on a world, without the overhead of a log or checkpoints. */
 export function playScript(
   start: World,
   script: readonly ScriptedCommand[],
@@ -32,7 +34,7 @@ export function playScript(
   return { ...run, world: stage.world() };
 }
 
-/** A stage on a bare world: commands are given by the actor `script` and time passes, nothing is kept. */
+/** Adapts a world for running scripts as the `script` actor. No log or checkpoints are recorded. */
 export function bareStage(start: World): Stage {
   let world = start;
   let seq = 0;

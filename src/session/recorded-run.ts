@@ -45,12 +45,12 @@ export function recordSession(session: Session): RecordedRun {
   return recordRun({ base: session.base, log: session.log(), at, hash: session.hash(), simVersion });
 }
 
-/** Whether the save's record reaches back to the start of the level. */
+/** Whether the save contains enough history to be replayed from the start of the level. */
 export function isReplayable(save: Pick<RunSource, 'base' | 'simVersion'>): boolean {
   return save.base === null ? save.simVersion >= FIRST_RECORDED_RULES : save.base.history !== undefined;
 }
 
-/** The run as it was after its first `count` entries. */
+/** Truncates a run to its first `count` entries. */
 export function truncateRun(run: RecordedRun, count: number): RecordedRun {
   if (count >= run.entries.length) return run;
   const entries = run.entries.slice(0, count);

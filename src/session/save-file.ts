@@ -4,13 +4,13 @@ import type { FirstSaveFile, SaveFile } from './session-types.ts';
 
 type Content = Omit<SaveFile, 'seal'>;
 
-/** What a session knows of its run. */
+/** The session data from which a save is built. */
 export type SaveSource = Pick<
   SaveFile,
   'level' | 'seed' | 'world' | 'log' | 'hash' | 'base' | 'report' | 'takenBack'
 >;
 
-/** A run as a file: the hash proves the replay, the seal the file. */
+/** Builds a save. `hash` is used to verify a replay, and `seal` is a checksum of the file. */
 export function toSaveFile({ level, world, ...run }: SaveSource): SaveFile {
   const content: Content = {
     format: 'cluster-room-save',
@@ -26,16 +26,16 @@ export function toSaveFile({ level, world, ...run }: SaveSource): SaveFile {
   return { ...content, seal: sealOf(content) };
 }
 
-/** What has become of a run: all that later rules need to go on with it. */
+/** The state needed to resume a run under later rules. */
 export type Lived = Pick<SaveFile, 'level' | 'world' | 'report'>;
 
-/** A first save with what its own rules have made of it. */
+/** Upgrades a version 1 save to version 2, using the snapshot produced by its original engine. */
 export function laterSave({ seal: _, ...save }: FirstSaveFile, lived: Lived): SaveFile {
   const content: Content = { ...save, version: 2, base: null, ...lived };
   return { ...content, seal: sealOf(content) };
 }
 
-/** Seals of what does not change while a run is played. */
+/** Caches the hashes of objects that do not change during a run. */
 const sealed = new WeakMap<object, string>();
 
 function sealOnce(value: object | null): string {
@@ -46,8 +46,8 @@ function sealOnce(value: object | null): string {
 }
 
 /**
- * The seal of everything in a save but the seal itself. The world is in it by its hash, which is checked when the world is
- * needed. Shows damage; it is no signature.
+ * Computes a save's `seal` field. The world is covered indirectly by its hash, which is verified when the
+ * world is used. The checksum detects corruption but is not a signature.
  */
 export function sealOf(content: Omit<FirstSaveFile, 'seal'> | Content): string {
   if (content.version === 1) return hashOf(content, content.log);

@@ -5,11 +5,11 @@ type Check = (value: unknown) => boolean;
 const isHash: Check = (value) => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value);
 const isWhole: Check = (value) => Number.isSafeInteger(value);
 const isCount: Check = (value) => isWhole(value) && (value as number) >= 0;
-/** Whether a value names somebody who can act. */
+/** Whether the value is a valid actor ID. */
 export const isActor: Check = (value) =>
   typeof value === 'string' && /^(?:trainee:.{1,64}|script|tutorial|instructor)$/.test(value);
 
-/** Longest run that a save can hold: thirty simulated days. Keeps a forged save from keeping the machine busy. */
+/** Limits a save to 30 simulated days, so a forged file cannot cause an excessively long replay. */
 const LONGEST_MS = 30 * 24 * 3_600_000;
 const isInstant: Check = (value) => isCount(value) && (value as number) <= LONGEST_MS;
 
@@ -17,39 +17,38 @@ type Fields = Readonly<Record<string, readonly [Check, string]>>;
 
 const fields: Fields = {
   format: [(value) => value === 'cluster-room-save', '"cluster-room-save"'],
-  version: [isCount, 'a version'],
+  version: [isCount, 'a version number'],
   simVersion: [isCount, 'a whole number'],
-  levelId: [(value) => typeof value === 'string' && value.length <= 80, 'a level id'],
+  levelId: [(value) => typeof value === 'string' && value.length <= 80, 'a level ID'],
   levelHash: [isHash, '16 hexadecimal digits'],
   seed: [isWhole, 'a whole number'],
-  at: [isInstant, 'an instant in ms'],
+  at: [isInstant, 'a time in milliseconds'],
   log: [Array.isArray, 'a list'],
   hash: [isHash, '16 hexadecimal digits'],
   seal: [isHash, '16 hexadecimal digits'],
 };
 
-/** What a save holds beside them since version 2. */
+/** Required fields that were added in version 2. */
 const laterFields: Fields = {
   base: [
     (value) => value === null || (isRecord(value) && isRecord(value.world) && isCount(value.rules)),
-    'a base',
+    'a migration snapshot or null',
   ],
-  world: [isRecord, 'a world'],
+  world: [isRecord, 'a simulation state'],
   level: [isRecord, 'a level'],
-  report: [(value) => value === null || isRecord(value), 'a report'],
+  report: [(value) => value === null || isRecord(value), 'a score report or null'],
 };
 
-/** What only some of them hold. */
 const rareFields: Fields = { takenBack: [isCount, 'a whole number'] };
 
 const entryFields: Fields = {
   seq: [isCount, 'a whole number'],
-  at: [isInstant, 'an instant in ms'],
+  at: [isInstant, 'a time in milliseconds'],
   actor: [isActor, 'an actor'],
   command: [isRecord, 'a command'],
 };
 
-/** The first thing in a parsed save that has not the right shape, or null. Commands are checked later, by their registry. */
+/** Returns the first structural error in a parsed save, or null. Commands are validated separately. */
 export function shapeErrorOf(value: unknown): SaveError | null {
   if (!isRecord(value) || value.format !== 'cluster-room-save') {
     return { code: 'foreign', path: isRecord(value) ? 'format' : '', detail: typeof value };
@@ -65,13 +64,12 @@ function logError(save: SaveFile): SaveError | null {
   let before = 0;
   for (const [index, entry] of (save.log as readonly unknown[]).entries()) {
     const path = `log[${index}]`;
-    if (!isRecord(entry)) return malformed(path, 'an entry of the log');
+    if (!isRecord(entry)) return malformed(path, 'a log entry');
     const wrong = fieldError(entry, entryFields, `${path}.`);
     if (wrong !== null) return wrong;
     if (entry.seq !== index + 1) return malformed(`${path}.seq`, String(index + 1));
     const at = Number(entry.at);
-    if (at < before || at > save.at)
-      return malformed(`${path}.at`, `an instant from ${before} to ${save.at}`);
+    if (at < before || at > save.at) return malformed(`${path}.at`, `a time from ${before} to ${save.at}`);
     before = at;
   }
   return null;
@@ -86,7 +84,7 @@ function fieldError(
     if (!Object.hasOwn(value, key) || !check(value[key])) return malformed(prefix + key, expected);
   }
   const extra = Object.keys(value).find((key) => !Object.hasOwn(wanted, key));
-  return extra === undefined ? null : malformed(prefix + extra, 'nothing');
+  return extra === undefined ? null : malformed(prefix + extra, 'no field with this name');
 }
 
 function malformed(path: string, expected: string): SaveError {

@@ -1,11 +1,11 @@
 import type { Command, World } from '#domain';
 import { members, rows } from '#domain/selectors';
 
-/** Names that a script can use for what is only known when the fault strikes. */
+/** Placeholders for names that are unknown until a fault occurs. */
 const HIT = '{hit}';
 const SURVIVOR = '{survivor}';
 
-/** The command with `{hit}` and `{survivor}` replaced by names; left as they are while nothing has struck. */
+/** Replaces `{hit}` and `{survivor}` in a command. Returns it unchanged if no fault has occurred. */
 export function withNames(world: World, command: Command): Command {
   const text = JSON.stringify(command);
   if (!text.includes(HIT) && !text.includes(SURVIVOR)) return command;
@@ -15,7 +15,6 @@ export function withNames(world: World, command: Command): Command {
   return JSON.parse(text.replaceAll(HIT, quoted(hit)).replaceAll(SURVIVOR, quoted(survivor))) as Command;
 }
 
-/** Whether a name in the command still stands for nobody. */
 export function namesNobody(command: Command): boolean {
   const text = JSON.stringify(command);
   return text.includes(HIT) || text.includes(SURVIVOR);
@@ -29,7 +28,7 @@ function newestHit(world: World): string | null {
   return newest?.hit ?? null;
 }
 
-/** The name as it stands inside a JSON string. */
+/** Escapes a name for use inside a JSON string. */
 function quoted(name: string): string {
   return JSON.stringify(name).slice(1, -1);
 }

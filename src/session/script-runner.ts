@@ -4,7 +4,7 @@ import { ms, type SimTime } from '#kernel';
 import type { ScriptedCommand } from '#levels';
 import { namesNobody, withNames } from './script-names.ts';
 
-/** What a script is played on: a session, or a bare world when nobody watches. */
+/** The simulation that a script runs against, backed by either a session or a plain world. */
 export interface Stage {
   world(): World;
   query(command: Command): Verdict;
@@ -13,22 +13,21 @@ export interface Stage {
   nextEventAt(): SimTime | null;
 }
 
-/** A step that was refused for good. */
+/** A step whose command was still rejected after its timeout. */
 export interface RefusedStep {
-  /** Number of the step from 1. */
+  /** The one-based step number. */
   readonly step: number;
   readonly command: Command;
   readonly verdict: Extract<Verdict, { ok: false }>;
 }
 
-/** How a script went. */
 export interface ScriptRun {
   readonly refused: readonly RefusedStep[];
-  /** Steps that were given before the run ended or the time was up. */
+  /** The number of steps submitted before the run ended or the time limit was reached. */
   readonly given: number;
 }
 
-/** Plays a script and then lets time pass until the run ends or until this instant in ms. */
+/** Runs a script, then advances until the run ends or `untilMs` is reached. */
 export function runOn(stage: Stage, script: readonly ScriptedCommand[], untilMs: number): ScriptRun {
   return complete(runStepwise(stage, script, untilMs));
 }
@@ -40,7 +39,7 @@ function complete<T>(work: Generator<void, T>): T {
   }
 }
 
-/** Like `runOn`, but yields after each event, so that the caller can interleave other work. */
+/** Like `runScriptOnTarget`, but yields after each event so that the caller can interleave other work. */
 export function* runStepwise(
   stage: Stage,
   script: readonly ScriptedCommand[],
@@ -59,7 +58,7 @@ export function* runStepwise(
   return { refused, given };
 }
 
-/** Waits for what the step waits for. False when the run ended or the time was up first. */
+/** Waits for a step's preconditions. Returns false if the run ends or the time limit is reached first. */
 function* waitFor(stage: Stage, step: ScriptedCommand, untilMs: number): Generator<void, boolean> {
   if (step.untilFault !== undefined)
     yield* advanceUntil(stage, untilMs, () => hasStruck(stage.world(), `fault:${step.untilFault}`));
@@ -87,7 +86,10 @@ function isAllowed(stage: Stage, template: Command): boolean {
   return !namesNobody(command) && stage.query(command).ok;
 }
 
-/** Goes from event to event until the condition holds, the run ends or the instant is reached; whether the condition holds then. */
+/**
+ * Advances one event at a time until `done` is true, the run ends or `untilMs` is reached. Returns the final
+ * value of `done`.
+ */
 export function passUntil(stage: Stage, untilMs: number, done: () => boolean): boolean {
   return complete(advanceUntil(stage, untilMs, done));
 }

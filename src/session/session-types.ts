@@ -2,56 +2,59 @@ import type { Command, DomainEvent, MedalMargins, ScoreReport, Verdict, World } 
 import type { Actor, Envelope, SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
-/** What views get after each change: the world, what changed in it, and what happened. */
+/** The update that views receive after each change: the current world and its new events. */
 export interface Frame {
   readonly world: World;
-  /** Events since the frame before, in order. */
+  /** The events since the previous frame, in order. */
   readonly events: readonly DomainEvent[];
-  /** True when the frame does not follow from the one before (restore, slider): views rebuild instead of animating. */
+  /** True after a discontinuity, such as a restore or an undo. Views should rebuild instead of animating. */
   readonly jump: boolean;
 }
 
-/** A running game: the only door through which views, scripts and replays reach the engine. */
+/** A run in progress. Views, scripts and replays access the engine only through this interface. */
 export interface Session {
   readonly level: CompiledLevel;
   readonly seed: number;
-  /** Where the run went over to newer rules; null when it has been played under one set of rules. */
+  /** The point at which the run was migrated to newer rules, or null if it has not been migrated. */
   readonly base: Base | null;
-  /** The newest frame. */
+  /** Returns the latest frame. */
   frame(): Frame;
-  /** Calls the listener after each change; returns the way to stop that. */
+  /** Calls `listener` after each change. Returns an unsubscribe function. */
   subscribe(listener: (frame: Frame) => void): () => void;
-  /** What the command would do now, or why it may not. Changes nothing. */
+  /** Checks whether a command would be accepted, without executing it. */
   query(command: Command): Verdict;
-  /** Logs the command and carries it out if it is allowed. What is no command, or not this actor's to give, is refused and not logged. */
+  /**
+   * Logs a command and executes it if it is accepted. Malformed and unauthorized commands are rejected
+   * without being logged.
+   */
   submit(command: Command, actor?: Actor): Verdict;
-  /** Lets simulated time pass up to this instant. */
+  /** Advances the simulation to the given time. */
   advanceTo(at: SimTime): void;
-  /** The instant of the next thing in the queue; null when nothing waits. */
+  /** Returns the time of the next queued event, or null if the queue is empty. */
   nextEventAt(): SimTime | null;
   log(): readonly Envelope<Command>[];
-  /** What trainees have done, the newest last; commands that were refused changed nothing and are left out. */
+  /** Returns the accepted trainee commands, oldest first. */
   deeds(): readonly Envelope<Command>[];
-  /** Goes back to just before this entry of the log. What was given after it is gone too, at the same instant as well. */
+  /** Undoes log entry `seq` and all later entries, including those with the same timestamp. */
   takeBack(seq: number): void;
-  /** How often something was taken back. */
+  /** Returns the number of undo operations. */
   takenBack(): number;
   hash(): string;
-  /** The world as it was at that instant, or at the base if that is later: restored from a checkpoint and simulated again. */
+  /** Reconstructs the world at `at` by replaying from a checkpoint. Times before `base` are clamped to it. */
   worldAt(at: SimTime): World;
   report(): ScoreReport;
   save(): SaveFile;
-  /** A new session that has lived through the same log up to that instant. */
+  /** Creates an independent session with this session's history up to `at`. */
   fork(at: SimTime): Session;
 }
 
-/** All that lets time pass in a session. */
+/** The part of a session that a pacer needs. */
 export type Timed = Pick<Session, 'frame' | 'subscribe' | 'advanceTo' | 'nextEventAt'>;
 
-/** Where a run went over to newer rules: its log and its timeline begin there. */
+/** The state of a run when it was migrated to newer rules. Its current log and timeline start here. */
 export interface Base {
   readonly world: World;
-  /** The rules under which it had been played up to there. */
+  /** The rules version before the migration. */
   readonly rules: number;
   /** The run up to this point. Absent if it cannot be replayed from the start of the level. */
   readonly history?: RecordedRun;
@@ -83,7 +86,7 @@ export interface RecordedRun extends Omit<RunSegment, 'seq'> {
   readonly earlier?: readonly RunSegment[] | undefined;
 }
 
-/** The save of the first release: level, seed and log, which only its own rules can turn into a world. */
+/** The first release's save format. It contains no world, so only that release's engine can restore it. */
 export interface FirstSaveFile {
   readonly format: 'cluster-room-save';
   readonly version: 1;
@@ -91,32 +94,32 @@ export interface FirstSaveFile {
   readonly levelId: string;
   readonly levelHash: string;
   readonly seed: number;
-  /** Instant up to which time had passed, in ms. */
+  /** The simulated time when the run was saved, in milliseconds. */
   readonly at: number;
   readonly log: readonly Envelope<Command>[];
-  /** Hash of the world at `at`. */
+  /** The world hash at `at`. */
   readonly hash: string;
-  /** Hash of everything above: shows damage and tampering. */
+  /** A checksum of all other fields, which detects corruption and manual edits. */
   readonly seal: string;
 }
 
 /**
- * A saved run as JSON. Level, seed and log decide everything under the same rules, and the hashes prove it. World, level and
- * report stand beside them so that the run opens under any later rules.
+ * A saved run. Under the same rules, the level, seed and log reproduce the run exactly, and the hashes verify
+ * it. The world, level and report are also stored so that later releases can open the save.
  */
 export interface SaveFile extends Omit<FirstSaveFile, 'version'> {
   readonly version: 2;
-  /** Null: the log begins with the level. */
+  /** Null if the log begins at the start of the level. */
   readonly base: Base | null;
   readonly world: World;
   readonly level: CompiledLevel;
-  /** Of a run that has ended. */
+  /** The final score, or null if the run is still in progress. */
   readonly report: ScoreReport | null;
-  /** How often something was taken back; absent: never. */
+  /** The number of undo operations. Omitted if zero. */
   readonly takenBack?: number;
 }
 
-/** Why a save cannot be opened, with the place in it. */
+/** The reason a save cannot be opened. */
 export interface SaveError {
   readonly code:
     | 'notJson'
@@ -129,10 +132,13 @@ export interface SaveError {
     | 'levelChanged'
     | 'simVersion'
     | 'hash';
-  /** Path in the save, for example `log[3].command.type`, or empty. */
+  /**
+   * The path of the invalid field, such as `log[3].command.type`. Empty if the error applies to the whole
+   * file.
+   */
   readonly path: string;
   readonly detail: string;
 }
 
-/** How fast simulated time passes. */
+/** The simulation speed. Numbers are multiples of real time. */
 export type Pace = 'paused' | 1 | 10 | 60 | 'nextEvent';

@@ -39,15 +39,18 @@ export function pastOf(level: CompiledLevel, seed: number): Setup {
 }
 
 /**
- * The world at instant 0 of a level. What was built before the trainee came was built by commands, at instants before 0.
- * Throws when the level's past cannot be played; `pastOf` says why.
+ * Returns a level's world at time 0, after its setup steps have run at negative times. Throws if the setup
+ * steps fail. Use `runSetupSteps` to find out why.
  */
 export const startWorld = once((of: CompiledLevel, seed) => {
   const level = dealLevel(of, seed);
   return level.past === null ? createWorld(level.setup, seed) : withPast(level, seed);
 });
 
-/** The world in which the log of a run begins: that of its level, or the one that went over to newer rules. */
+/**
+ * Returns the world at the start of the session's log: the migrated world if there is one, or else the
+ * level's initial world.
+ */
 export const beginningOf = ({ base, level, seed }: Session): World => base?.world ?? startWorld(level, seed);
 
 /** False if the current rules reject a setup step, which can happen to a level stored by an earlier release. */
@@ -58,6 +61,6 @@ export function canStart(level: CompiledLevel, seed: number): boolean {
 }
 
 function withPast(level: CompiledLevel, seed: number): World {
-  invariant(canStart(level, seed), 'the past of a level is played to its end');
+  invariant(canStart(level, seed), 'the setup steps of this level did not complete');
   return beginRun(pastOf(level, seed).world, level.setup);
 }

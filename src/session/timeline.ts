@@ -9,18 +9,18 @@ import {
 } from '#domain';
 import { type Envelope, ms, type SimTime } from '#kernel';
 
-/** A world that can be returned to, and how many entries of the log it has lived through. */
+/** A world snapshot and the number of log entries that have been applied to it. */
 export interface Checkpoint {
   readonly world: World;
   readonly logLength: number;
 }
 
-/** A checkpoint as it is kept. The events are those of the run up to then: all checkpoints share its list. */
+/** A checkpoint stored without its events, which are restored from the run's shared event list. */
 interface Kept extends Checkpoint {
   readonly eventCount: number;
 }
 
-/** Most checkpoints that a session keeps: with structural sharing a few kilobytes each. */
+/** The maximum number of checkpoints per session. With structural sharing, each takes a few kilobytes. */
 const CHECKPOINT_LIMIT = 720;
 const CHECKPOINT_EVERY_MS = 60_000;
 
@@ -30,7 +30,7 @@ const kept = ({ world, logLength }: Checkpoint): Kept => ({
   eventCount: world.events.length,
 });
 
-/** The past of a run: checkpoints in order of time, the first at the very start. */
+/** A run's checkpoints in chronological order, beginning with its initial state. */
 export class Timeline {
   private checkpoints: readonly Kept[];
 
@@ -38,23 +38,29 @@ export class Timeline {
     this.checkpoints = checkpoints;
   }
 
-  /** The timeline of a run that begins. */
+  /** Creates a timeline with one initial checkpoint. */
   static from(first: Checkpoint): Timeline {
     return new Timeline([kept(first)]);
   }
 
-  /** Remembers a world if a simulated minute has passed since the last one and something has happened in it; says whether it did. */
+  /**
+   * Adds a checkpoint if at least one simulated minute has passed since the last one and the world has
+   * changed. Returns whether it was added.
+   */
   note(world: World, logLength: number): boolean {
     const last = this.checkpoints.at(-1);
     if (last === undefined || world.now - last.world.now < CHECKPOINT_EVERY_MS) return false;
     if (world.seq === last.world.seq && world.events.length === last.eventCount) return false;
     const all = [...this.checkpoints, kept({ world, logLength })];
-    // Every second one of a full list goes: the slider gets coarser far back, never wrong.
+    // When the list is full, drop every other checkpoint. Seeking far back becomes slower but remains exact.
     this.checkpoints = all.length > CHECKPOINT_LIMIT ? all.filter((_, index) => index % 2 === 0) : all;
     return true;
   }
 
-  /** The newest checkpoint not after this instant and with not more of the log than this. `events`: those of the run. */
+  /**
+   * Returns the latest checkpoint that exceeds neither `at` nor `logLength`. `events` is the run's complete
+   * event list.
+   */
   before(at: SimTime, logLength: number, events: readonly DomainEvent[]): Checkpoint {
     const found = this.checkpoints.findLast(
       (checkpoint) => checkpoint.world.now <= at && checkpoint.logLength <= logLength,
@@ -63,7 +69,7 @@ export class Timeline {
     return { ...checkpoint, world: { ...world, events: events.slice(0, eventCount) } };
   }
 
-  /** A timeline of its own with the checkpoints up to this instant. */
+  /** Returns a copy of the timeline, truncated at the given time and log length. */
   upTo(at: SimTime, logLength: number): Timeline {
     return new Timeline(
       this.checkpoints.filter(({ world, logLength: lived }) => world.now <= at && lived <= logLength),
@@ -71,10 +77,10 @@ export class Timeline {
   }
 }
 
-/** Sees the world before each instant at which something happens; true when it keeps it. */
+/** Called before each time step. Must return true if it retains a reference to the world. */
 type Visit = (world: World, logLength: number) => boolean;
 
-/** Lets time pass up to an instant. */
+/** Processes all queued events up to `at` and returns the resulting world. */
 export function advance(
   world: World,
   at: SimTime,
@@ -89,7 +95,7 @@ export function advance(
   return current.now < at ? drainUntil(current, at, own) : current;
 }
 
-/** Lives through entries of a log from a checkpoint on, and then up to an instant. */
+/** Replays the log from a checkpoint up to `at`. */
 export function relive(
   from: Checkpoint,
   log: readonly Envelope<Command>[],

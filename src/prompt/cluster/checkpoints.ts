@@ -11,7 +11,10 @@ function checkpointTable(resources: readonly Resource[]): PromptLine {
   );
 }
 
-/** `/checkpoints`: the keys of the registry that go along with one resource, or with all (R-59). */
+/**
+ * Handles `/checkpoints`, which lists the checkpointed registry keys of one resource, or of all if `row` is
+ * null (R-59).
+ */
 export function listCheckpoints(world: World, row: Resource | null): Answer {
   return row === null
     ? printed([say('listing.allCheckpoints'), blank, checkpointTable(rows(world, 'resource'))])
@@ -23,7 +26,7 @@ function shown(world: World, { id }: Resource): readonly PromptLine[] {
   return row === undefined ? [] : [blank, checkpointTable([row])];
 }
 
-/** `/addcheckpoints`, `/removecheckpoints`: a command for each key that is named (R-59). */
+/** Handles `/addcheckpoints` and `/removecheckpoints` by issuing one command per registry key (R-59). */
 export function changeCheckpoints(
   call: ObjectCall,
   row: Resource,

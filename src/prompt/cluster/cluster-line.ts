@@ -4,7 +4,7 @@ import type { Answer } from '../prompt-types.ts';
 import type { PromptKey } from '../text-keys.ts';
 import { bare, cut, isOption, spells } from '../tokens.ts';
 
-/** What cluster.exe administers. */
+/** The object types that cluster.exe manages. */
 export type ClusterObject =
   | 'cluster'
   | 'node'
@@ -14,24 +14,24 @@ export type ClusterObject =
   | 'network'
   | 'netInterface';
 
-/** An option as it was typed: `/moveto:NODE2`, with the words that follow it. */
+/** A parsed option, such as `/moveto:NODE2`, and the arguments that follow it. */
 export interface TypedOption {
   readonly word: string;
-  /** After the colon or equals sign, quotes kept; null when there is none. */
+  /** The text after the colon or equals sign, including any quotes. Null if there is none. */
   readonly value: string | null;
   readonly params: readonly string[];
 }
 
-/** A line of cluster.exe in its parts: `cluster [[/cluster:]name] <object> [name] /option …`. */
+/** A parsed cluster.exe command line: `cluster [[/cluster:]name] <object> [name] /option …`. */
 export interface ClusterLine {
-  /** Name of the cluster to open; null = the one of this server. */
+  /** The cluster to connect to, or null for the local server's cluster. */
   readonly cluster: string | null;
   readonly object: ClusterObject;
   readonly name: string | null;
   readonly options: readonly TypedOption[];
 }
 
-/** How the objects may be spelt (C-1 to C-7). */
+/** The accepted spellings of each object type (C-1 to C-7). */
 const spellings: readonly (readonly [pattern: string, object: ClusterObject])[] = [
   ['node', 'node'],
   ['group', 'group'],
@@ -42,7 +42,7 @@ const spellings: readonly (readonly [pattern: string, object: ClusterObject])[] 
   ['netint[erface]', 'netInterface'],
 ];
 
-/** The word of an object in help lines, `CLUSTER NODE /?`. */
+/** The command name shown in help references, such as `CLUSTER NODE /?`. */
 export const objectWords: Readonly<Record<ClusterObject, string>> = {
   cluster: 'CLUSTER',
   node: 'CLUSTER NODE',
@@ -53,7 +53,7 @@ export const objectWords: Readonly<Record<ClusterObject, string>> = {
   netInterface: 'CLUSTER NETINTERFACE',
 };
 
-/** What is wrong with a line, and where its help is. The exit code is that of an invalid parameter. */
+/** Reports a syntax error and points to the help. Exits with code 87 (invalid parameter). */
 export function usageError(
   object: ClusterObject,
   key: PromptKey,
@@ -67,7 +67,7 @@ function objectOf(word: string | undefined): ClusterObject | null {
   return spellings.find(([pattern]) => spells(pattern, word))?.[1] ?? null;
 }
 
-/** Takes the words after `cluster` apart. */
+/** Parses the arguments that follow `cluster`. */
 export function readClusterLine(words: readonly string[]): Result<ClusterLine, Answer> {
   const rest = [...words];
   let cluster: string | null = null;

@@ -16,7 +16,7 @@ import { nameTable } from './listings.ts';
 import { has, listFor, type ObjectCall, type ObjectSpec, valueFor, wordsFor } from './options.ts';
 import { type Property, propertyListing, readProperties } from './properties.ts';
 
-/** Quorum log at its usual size, in KB (Q-8). */
+/** The default maximum size of the quorum log (Q-8). */
 const usualLogKb = 4_096;
 
 const properties: readonly Property<Cluster, never>[] = [
@@ -32,7 +32,7 @@ const privateProperties: readonly Property<Cluster, never>[] = [
   { name: 'HangRecoveryAction', kind: 'D', read: () => 2 }, // N-36
 ];
 
-/** `cluster` itself (C-1). */
+/** Implements the cluster-level options of cluster.exe (C-1). */
 export const clusterObject: ObjectSpec = {
   options: {
     create: { spelling: 'create', value: 'none' },
@@ -86,7 +86,10 @@ export const clusterObject: ObjectSpec = {
   },
 };
 
-/** `CORP\clussvc`, `clussvc@corp.example` and `clussvc` are the same account when the domain is the one here. */
+/**
+ * Parses `CORP\clussvc`, `clussvc@corp.example` or `clussvc`. In the local domain, all three resolve to the
+ * same account.
+ */
 function accountOf(world: World, user: string): { readonly account: string; readonly domain: string } {
   const [before = '', after] = user.split('\\');
   const [name = '', suffix] = user.split('@');

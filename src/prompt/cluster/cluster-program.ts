@@ -19,7 +19,7 @@ import { type ObjectSpec, readOptions } from './options.ts';
 import { resourceObject } from './resource-object.ts';
 import { resourceTypeObject } from './resource-type-object.ts';
 
-/** The objects of cluster.exe. */
+/** The cluster.exe subcommands by object type. */
 export const clusterObjects: Readonly<Record<ClusterObject, ObjectSpec>> = {
   cluster: clusterObject,
   node: nodeObject,
@@ -30,7 +30,7 @@ export const clusterObjects: Readonly<Record<ClusterObject, ObjectSpec>> = {
   netInterface: netInterfaceObject,
 };
 
-/** cluster.exe (C-1 to C-13). */
+/** Simulates cluster.exe (C-1 to C-13). */
 export const clusterProgram: Program = ({ world, at, words }) => {
   const read = readClusterLine(words);
   if (!read.ok) return read.error;
@@ -54,7 +54,10 @@ function help(object: ClusterObject): Answer {
   return printed([say(key)]);
 }
 
-/** Whether somebody answers under the name: this server's own service, the cluster's network name, or a node (C-12). */
+/**
+ * Whether the cluster is reachable through the given node name or cluster name, or locally if there is no
+ * name (C-12).
+ */
 function answers(world: World, local: string, typed: string | null): boolean {
   const name = (typed === null || typed === '.' ? local : typed).toLowerCase();
   const node = nodeNamed(world, name);

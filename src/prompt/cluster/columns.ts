@@ -1,6 +1,6 @@
 import type { PromptColumn } from '../prompt-types.ts';
 
-/** Columns of the product's lists, by what they show. */
+/** Column definitions for cluster.exe tables. */
 export const columns = {
   node: { header: 'column.node', width: 14 },
   nodeId: { header: 'column.nodeId', width: 7, align: 'right' },

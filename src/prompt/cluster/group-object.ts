@@ -30,7 +30,7 @@ const hourOf = (value: number): number | null => (value === maxDword || value <=
 const windowOf = ({ failback }: Group): readonly [from: number, to: number] =>
   failback.kind === 'window' ? [failback.from, failback.to] : [maxDword, maxDword];
 
-/** Common properties of a group (P-1 to P-6, G-11). */
+/** A group's common properties (P-1 to P-6, G-11). */
 const properties: readonly Property<Group, GroupPatch>[] = [
   { name: 'Name', kind: 'S', read: (_, group) => group.name },
   {
@@ -88,7 +88,7 @@ const properties: readonly Property<Group, GroupPatch>[] = [
   },
 ];
 
-/** `cluster group` (C-3). */
+/** Implements `cluster group` (C-3). */
 export const groupObject: ObjectSpec = {
   options: {
     status: { spelling: 'stat[us]', value: 'none' },
@@ -141,7 +141,7 @@ export const groupObject: ObjectSpec = {
   },
 };
 
-/** The group's name as the cluster spells it, or as it was typed when there is none. */
+/** Requires a group name and passes it to the handler, with its case corrected if the group exists. */
 function named(call: ObjectCall, answer: (name: string) => Answer): Answer {
   if (call.name === null) return usageError('group', 'usage.missingName');
   return answer(groupNamed(call.world, call.name)?.name ?? call.name);
@@ -193,7 +193,10 @@ function shownGroup(world: World, name: string) {
   return group === undefined ? [] : [blank, groupTable(world, [group])];
 }
 
-/** A request that takes its time; a wait that ends in Failed is an error. */
+/**
+ * Issues a long-running group command. Unless the group is being taken offline, a wait that ends in the
+ * Failed state is an error.
+ */
 function request(
   call: ObjectCall,
   name: string,
@@ -233,7 +236,10 @@ function move(call: ObjectCall, group: string, to: string): Answer {
   );
 }
 
-/** `/online:<node>` of a group that runs elsewhere is a move; one that is offline there has to be moved first. */
+/**
+ * Handles `/online[:<node>]`. A group that is running on a different node is moved. If it is offline there,
+ * the user must move it first.
+ */
 function bringOnline(call: ObjectCall, name: string): Answer {
   const { world } = call;
   const node = valueFor(call, 'online');
@@ -277,7 +283,10 @@ function propertiesOf(call: ObjectCall, group: string): Answer {
   return simple(call, group, { type: 'setGroupProperties', group, ...fields, failback }, 'setting');
 }
 
-/** Type and window are one choice of the property sheet: both hours or none, and only where failback is allowed (P-3, P-4). */
+/**
+ * Combines the failback type and window into one setting. Returns null if only one hour is set, or if a
+ * window is set while failback is prevented (P-3, P-4).
+ */
 function composeFailback(
   group: Group,
   set: {

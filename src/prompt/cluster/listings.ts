@@ -17,12 +17,12 @@ import { table } from '../answers.ts';
 import type { PromptLine } from '../prompt-types.ts';
 import { columns } from './columns.ts';
 
-/** Name of a node by its id; empty when there is none any more. */
+/** Returns a node's name, or an empty string if the node no longer exists. */
 export function nodeName(world: World, id: ComputerNode['id']): string {
   return world.entities.node[id]?.name ?? '';
 }
 
-/** Node, Node ID, Status. */
+/** Builds a table with Node, Node ID and Status columns. */
 export function nodeTable(world: World, nodes: readonly ComputerNode[]): PromptLine {
   return table(
     [columns.node, columns.nodeId, columns.nodeStatus],
@@ -30,7 +30,7 @@ export function nodeTable(world: World, nodes: readonly ComputerNode[]): PromptL
   );
 }
 
-/** Group, Node, Status. */
+/** Builds a table with Group, Node and Status columns. */
 export function groupTable(world: World, groups: readonly Group[]): PromptLine {
   return table(
     [columns.group, columns.owner, columns.status],
@@ -38,7 +38,7 @@ export function groupTable(world: World, groups: readonly Group[]): PromptLine {
   );
 }
 
-/** Resource, Group, Node, Status. */
+/** Builds a table with Resource, Group, Node and Status columns. */
 export function resourceTable(world: World, resources: readonly Resource[]): PromptLine {
   return table(
     [columns.resource, columns.group, columns.owner, columns.status],
@@ -50,7 +50,7 @@ export function resourceTable(world: World, resources: readonly Resource[]): Pro
   );
 }
 
-/** Network, Status. */
+/** Builds a table with Network and Status columns. */
 export function networkTable(world: World, networks: readonly ClusterNetwork[]): PromptLine {
   return table(
     [columns.network, columns.status],
@@ -58,13 +58,13 @@ export function networkTable(world: World, networks: readonly ClusterNetwork[]):
   );
 }
 
-/** An interface: a node's connection to a cluster network. */
+/** A node's connection to a cluster network. */
 export interface NetInterface {
   readonly node: ComputerNode;
   readonly network: ClusterNetwork;
 }
 
-/** All interfaces of the cluster, by node id and then in the order of the networks. */
+/** Returns all cluster network interfaces, ordered by node ID and then by network. */
 export function interfacesOf(world: World): readonly NetInterface[] {
   return members(world).flatMap((node) =>
     rows(world, 'network')
@@ -73,7 +73,7 @@ export function interfacesOf(world: World): readonly NetInterface[] {
   );
 }
 
-/** Node, Network, Status. */
+/** Builds a table with Node, Network and Status columns. */
 export function interfaceTable(world: World, interfaces: readonly NetInterface[]): PromptLine {
   return table(
     [columns.node, columns.network, columns.status],
@@ -85,7 +85,7 @@ export function interfaceTable(world: World, interfaces: readonly NetInterface[]
   );
 }
 
-/** Names alone, in one column. */
+/** Builds a single-column table of names. */
 export function nameTable(column: keyof typeof columns, names: readonly string[]): PromptLine {
   return table(
     [columns[column]],

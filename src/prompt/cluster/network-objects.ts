@@ -16,7 +16,7 @@ import { type Property, propertyListing, readProperties } from './properties.ts'
 
 type NetworkPatch = Partial<Omit<CommandOf<'setNetworkProperties'>, 'type' | 'network'>>;
 
-/** Roles by their number (W-1 to W-4). */
+/** Network roles, indexed by the value of the Role property (W-1 to W-4). */
 const roles: readonly NetworkRole[] = ['disabled', 'internal', 'client', 'all'];
 
 const networkProperties: readonly Property<ClusterNetwork, NetworkPatch>[] = [
@@ -42,7 +42,7 @@ const networkProperties: readonly Property<ClusterNetwork, NetworkPatch>[] = [
   },
 ];
 
-/** `cluster network` (C-6). */
+/** Implements `cluster network` (C-6). */
 export const networkObject: ObjectSpec = {
   options: {
     status: { spelling: 'stat[us]', value: 'none' },
@@ -133,7 +133,7 @@ const interfaceProperties: readonly Property<NetInterface, never>[] = [
   { name: 'Description', kind: 'S', read: () => '' },
 ];
 
-/** `cluster netinterface` (C-7). */
+/** Implements `cluster netinterface` (C-7). */
 export const netInterfaceObject: ObjectSpec = {
   options: {
     status: { spelling: 'stat[us]', value: 'none' },
@@ -155,7 +155,7 @@ export const netInterfaceObject: ObjectSpec = {
   },
 };
 
-/** The interfaces that name, `/node` and `/network` leave. */
+/** Calls the handler with the interfaces that match the name, `/node` and `/network` filters. */
 function chosen(call: ObjectCall, answer: (interfaces: readonly NetInterface[]) => Answer): Answer {
   const matches = (wanted: string | null | undefined, name: string): boolean =>
     wanted === null || wanted === undefined || wanted.toLowerCase() === name.toLowerCase();

@@ -21,7 +21,7 @@ const properties: readonly Property<ComputerNode, never>[] = [
   { name: 'Description', kind: 'S', read: () => '' },
 ];
 
-/** `cluster node` (C-2). */
+/** Implements `cluster node` (C-2). */
 export const nodeObject: ObjectSpec = {
   options: {
     status: { spelling: 'stat[us]', value: 'none' },
@@ -61,7 +61,7 @@ function named(call: ObjectCall, answer: (name: string) => Answer): Answer {
   return call.name === null ? usageError('node', 'usage.missingName') : answer(call.name);
 }
 
-/** The nodes that the line is about: the named one, or all. */
+/** Returns the named node, or all nodes if the command line has no name. */
 function chosen({ world, name }: ObjectCall): readonly ComputerNode[] {
   const all = members(world);
   return name === null ? all : all.filter((node) => node.name.toLowerCase() === name.toLowerCase());
@@ -99,7 +99,7 @@ function list(call: ObjectCall, known: typeof properties, option: string): Answe
   );
 }
 
-/** One of the node's menu commands, with the node's new state for an answer. */
+/** Issues a node command and prints the node's new state. */
 function change(call: ObjectCall, typed: string, type: NodeCommand, opening: PromptKey): Answer {
   const node = nodeNamed(call.world, typed);
   const name = node?.name ?? typed;
@@ -115,7 +115,7 @@ function change(call: ObjectCall, typed: string, type: NodeCommand, opening: Pro
   });
 }
 
-/** Whether the Cluster service of a node is on its way somewhere. */
+/** Whether the Cluster service on a node is in a stable state, rather than starting or stopping. */
 export function serviceSettled(world: World, node: ComputerNode | undefined): boolean {
   if (node === undefined) return true;
   const path = chartPath(world, `clussvc:${node.id}`);

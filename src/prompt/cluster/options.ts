@@ -4,62 +4,63 @@ import type { Answer, PromptPlace } from '../prompt-types.ts';
 import { bare, listOf, spells } from '../tokens.ts';
 import { type ClusterLine, type TypedOption, usageError } from './cluster-line.ts';
 
-/** What cluster.exe knows of an option. */
+/** The syntax of a cluster.exe option. */
 export interface OptionSpec {
-  /** `force[cleanup]`: may be cut down to `/force`. */
+  /**
+   * The option name, with its optional suffix in brackets. `force[cleanup]` can be abbreviated to `/force`.
+   */
   readonly spelling: string;
-  /** Whether something follows the colon. `seconds`: a number or nothing. */
+  /** Whether the option takes a value after a colon. `seconds` means an optional number. */
   readonly value: 'none' | 'optional' | 'required' | 'seconds';
-  /** Whether words may follow, as the properties after `/prop`. */
+  /** Whether arguments can follow the option, as properties follow `/prop`. */
   readonly words?: boolean;
-  /** May be given more than once. */
+  /** Whether the option can be repeated. */
   readonly many?: boolean;
-  /** Ids of the options that it adds to; it means nothing by itself. Others are what the line does. */
+  /** The actions that this option modifies. If this is omitted, the option is itself an action. */
   readonly addsTo?: readonly string[];
-  /** Ids of the options that it may also be part of; by itself it is what the line does. */
+  /** Other actions that this action can be combined with. */
   readonly joins?: readonly string[];
 }
 
-/** Options of an object by id. */
+/** A subcommand's options, keyed by ID. */
 export type OptionSpecs = Readonly<Record<string, OptionSpec>>;
 
-/** A line of one object, ready to be answered. */
+/** A parsed invocation of a cluster.exe subcommand. */
 export interface ObjectCall {
   readonly world: World;
   readonly at: PromptPlace;
-  /** The server on which the prompt runs. */
+  /** The server that the command prompt is running on. */
   readonly local: ComputerNode;
   readonly name: string | null;
-  /** Name of the cluster as it was given; null = this server's. */
+  /** The cluster name as typed, or null for the local server's cluster. */
   readonly cluster: string | null;
-  /** Options in the order in which they were typed, by id. */
+  /** The options and their IDs, in command-line order. */
   readonly uses: readonly (readonly [id: string, option: TypedOption])[];
 }
 
-/** What an object of cluster.exe is made of. */
+/** Defines the options and actions of a cluster.exe subcommand. */
 export interface ObjectSpec {
   readonly options: OptionSpecs;
-  /** What the line does when it has no option that does something. */
+  /** The default action. */
   readonly fallback: string;
-  /** Options of which several may stand in one line: they end in one command. */
+  /** Actions that can be combined on one command line and are merged into a single engine command. */
   readonly together: readonly string[];
-  /** What works without a running Cluster service on the other side. */
+  /** Actions that do not require a running Cluster service on the target. */
   readonly withoutCluster: readonly string[];
   readonly actions: Readonly<Record<string, (call: ObjectCall) => Answer>>;
 }
 
-/** Whether the option was given. */
 export function has(call: ObjectCall, id: string): boolean {
   return call.uses.some(([use]) => use === id);
 }
 
-/** The value of an option without quotes; undefined when the option or its value is missing. */
+/** Returns an option's unquoted value, or undefined if the option or its value is missing. */
 export function valueFor(call: ObjectCall, id: string): string | undefined {
   const value = call.uses.find(([use]) => use === id)?.[1].value ?? null;
   return value === null ? undefined : bare(value);
 }
 
-/** The comma-separated values of all uses of an option; empty parts are left out. */
+/** Returns the nonempty comma-separated values from every occurrence of an option. */
 export function listFor(call: ObjectCall, id: string): readonly string[] {
   return call.uses
     .filter(([use]) => use === id)
@@ -67,14 +68,14 @@ export function listFor(call: ObjectCall, id: string): readonly string[] {
     .filter((part) => part !== '');
 }
 
-/** The words after an option, and its value if it has one: `/prop:Name` and `/prop Name` are the same. */
+/** Returns an option's value and following arguments, so `/prop:Name` and `/prop Name` are equivalent. */
 export function wordsFor(call: ObjectCall, id: string): readonly string[] {
   return call.uses
     .filter(([use]) => use === id)
     .flatMap(([, { value, params }]) => [...(value === null || value === '' ? [] : [value]), ...params]);
 }
 
-/** Names the options and says which one is what the line does. */
+/** Validates the options, resolves them to IDs and determines the main action. */
 export function readOptions(
   line: ClusterLine,
   spec: ObjectSpec,

@@ -5,22 +5,24 @@ import type { Answer, PromptLine } from '../prompt-types.ts';
 import { bare, cut, listOf } from '../tokens.ts';
 import { columns } from './columns.ts';
 
-/** What a property holds: a number, a text, or several texts. */
 export type PropertyValue = number | string | readonly string[];
 
-/** A property of cluster objects as cluster.exe spells it. `Patch` is what setting it adds to the menu's command. */
+/**
+ * A cluster object property as exposed by cluster.exe. Setting it produces a `Patch` of engine command
+ * fields.
+ */
 export interface Property<Row, Patch> {
   readonly name: string;
-  /** DWORD, string, multi-string: the letter of the listing. */
+  /** The type code shown in listings: DWORD, string or multi-string. */
   readonly kind: 'D' | 'S' | 'M';
   readonly read: (world: World, row: Row) => PropertyValue;
-  /** Missing = read only. Null = the value is out of range. */
+  /** Omitted for read-only properties. Returns null if the value is out of range. */
   readonly write?: (value: never) => Patch | null;
-  /** What `=usedefault` stands for. */
+  /** The default value, which `=usedefault` restores. */
   readonly usual?: PropertyValue;
 }
 
-/** The greatest DWORD: stands for −1, never and "as the type has it". */
+/** The maximum DWORD (−1). Depending on the property, it means "never" or "use the resource type's value". */
 export const maxDword = 4_294_967_295;
 
 const typeLetters: Readonly<Record<string, Property<never, never>['kind'] | 'other'>> = {
@@ -35,13 +37,16 @@ const typeLetters: Readonly<Record<string, Property<never, never>['kind'] | 'oth
   ularge: 'other',
 };
 
-/** What the words after `/prop` or `/priv` say: values to set, or names to show (none = all). */
+/**
+ * The parsed arguments of `/prop` or `/priv`: either values to set or names to display. If there are none,
+ * all properties are displayed.
+ */
 export interface PropertyWords<Patch> {
   readonly patches: readonly Patch[];
   readonly shown: readonly string[];
 }
 
-/** Reads `Name=value[:TYPE]` words against the properties of an object. */
+/** Parses `Name=value[:TYPE]` arguments and validates them against an object's properties. */
 export function readProperties<Row, Patch>(
   words: readonly string[],
   known: readonly Property<Row, Patch>[],
@@ -82,7 +87,7 @@ function patchOf<Row, Patch>(property: Property<Row, Patch>, tail: string): Resu
   return ok(patch);
 }
 
-/** The value and the letter of a type after the last colon, if one is named there. */
+/** Splits an optional `:TYPE` suffix from a value, and returns the value and its type code. */
 function withoutType(tail: string): readonly [text: string, letter: string | null] {
   const match = /^(.*):([A-Za-z]+)$/s.exec(tail);
   const letter = typeLetters[match?.[2]?.toLowerCase() ?? ''];
@@ -102,7 +107,7 @@ function valueFrom(kind: Property<never, never>['kind'], text: string): Property
   return value > maxDword ? null : value;
 }
 
-/** The listing of properties: type, object, name, value. `R` after the type's letter = read only. */
+/** Prints a property table. An `R` after the type code marks a read-only property. */
 export function propertyListing<Row, Patch>(
   world: World,
   known: readonly Property<Row, Patch>[],
@@ -131,12 +136,15 @@ function shownValue(value: PropertyValue): string {
   return typeof value === 'string' ? value : value.join('; ');
 }
 
-/** A DWORD of 0 or 1. */
+/** Converts 0 or 1 to a boolean. Returns null for any other value. */
 export function flag(value: number): boolean | null {
   return value === 0 ? false : value === 1 ? true : null;
 }
 
-/** PersistentState of a group or resource (G-11, R-45). The greatest DWORD, its default, unsets it; unset is listed as what it amounts to. */
+/**
+ * Defines the PersistentState property of a group or resource (G-11, R-45). Writing the default, the maximum
+ * DWORD, unsets it. An unset property displays its effective value.
+ */
 export const persistentStateOf = <Row>(
   read: (world: World, row: Row) => boolean,
 ): Property<Row, { readonly persistentState: boolean | null }> => ({

@@ -16,10 +16,13 @@ import { has, listFor, type ObjectCall, valueFor, wordsFor } from './options.ts'
 import { readProperties } from './properties.ts';
 import { commonProperties, privateProperties, type ResourcePatch } from './resource-properties.ts';
 
-/** Everything that one line changes of a resource, as the property sheet sends it: one command. */
+/**
+ * All resource changes on one command line. They are sent as one command, as they are from the property
+ * sheet.
+ */
 type Edit = { -readonly [K in keyof ResourcePatch]: ResourcePatch[K] };
 
-/** Adds up `/prop`, `/priv`, owners and dependencies of a line. */
+/** Merges the `/prop`, `/priv`, owner and dependency options into one edit. */
 export function editOf(
   call: ObjectCall,
   resourceType: ResourceTypeName,
@@ -68,7 +71,7 @@ function dependenciesOf(call: ObjectCall, row: Resource | null): Result<readonly
   return ok([...before.filter((name) => !removed.includes(name)), ...added]);
 }
 
-/** `/prop`, `/priv`, `/adddep` and the like with something to set. */
+/** Handles the options that modify a resource, such as `/prop`, `/priv` and `/adddep`. */
 export function editResource(call: ObjectCall, name: string): Answer {
   const row = resourceNamed(call.world, name);
   if (row === undefined) return systemError(5007);
@@ -83,7 +86,7 @@ export function editResource(call: ObjectCall, name: string): Answer {
   });
 }
 
-/** The resource's line of the table; nothing when there is none. */
+/** Returns a status table for the resource, or no output if it does not exist. */
 export function shownResource(world: World, name: string) {
   const row = resourceNamed(world, name);
   return row === undefined ? [] : [blank, resourceTable(world, [row])];
@@ -94,7 +97,10 @@ const laterOnly: readonly (keyof ResourcePatch)[] = [
   ...(['pendingTimeoutMs', 'looksAliveMs', 'isAliveMs', 'persistentState'] as const),
 ];
 
-/** `/create`: the wizard's one command. What its type demands may come with later lines (C-4). */
+/**
+ * Handles `/create` with the same command as the New Resource wizard. Required parameters and dependencies
+ * can be supplied later (C-4).
+ */
 export function createResource(call: ObjectCall, name: string, typeNames: readonly string[]): Answer {
   const group = valueFor(call, 'group');
   const typed = valueFor(call, 'type');

@@ -18,7 +18,7 @@ import { createResource, editResource, shownResource } from './resource-edit.ts'
 import { commonProperties, privateProperties } from './resource-properties.ts';
 import { waitFor } from './waits.ts';
 
-/** `cluster resource` (C-4). */
+/** Implements `cluster resource` (C-4). */
 export const resourceObject: ObjectSpec = {
   options: {
     status: { spelling: 'stat[us]', value: 'none' },
@@ -98,7 +98,7 @@ export const resourceObject: ObjectSpec = {
   },
 };
 
-/** The resource's name as the cluster spells it, or as it was typed when there is none. */
+/** Requires a resource name and passes it to the handler, with its case corrected if the resource exists. */
 function named(call: ObjectCall, answer: (name: string) => Answer): Answer {
   if (call.name === null) return usageError('resource', 'usage.missingName');
   return answer(resourceNamed(call.world, call.name)?.name ?? call.name);
@@ -133,7 +133,7 @@ function dependencies(world: World, row: Resource): Answer {
   return printed([say('listing.dependencies', { name: row.name }), blank, resourceTable(world, needed)]);
 }
 
-/** `/maint` shows the mode, `/maint:on` and `/maint:off` set it (C-4). */
+/** Displays maintenance mode for `/maint`, or sets it for `/maint:on` and `/maint:off` (C-4). */
 function maintenance(call: ObjectCall, { name, resourceType, maintenance: isOn = false }: Resource): Answer {
   const mode = valueFor(call, 'maint')?.toLowerCase();
   if (resourceType !== 'Physical Disk') return systemError(50, say('resource.maintenanceNeedsDisk'));
@@ -187,7 +187,9 @@ function request(call: ObjectCall, resource: string, type: 'onlineResource' | 'o
   });
 }
 
-/** Properties, owners, dependencies: a listing when the line sets nothing, else one change. */
+/**
+ * Applies any property, owner and dependency changes as one command. If there are none, lists the properties.
+ */
 function edits(call: ObjectCall): Answer {
   return found(call, (row) => {
     const words = [...wordsFor(call, 'prop'), ...wordsFor(call, 'priv')];

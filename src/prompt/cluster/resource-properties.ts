@@ -11,20 +11,23 @@ import {
 } from '#domain';
 import { flag, maxDword, type Property, persistentStateOf } from './properties.ts';
 
-/** What setting properties adds to `setResourceProperties`. */
+/** The `setResourceProperties` fields that property assignments can change. */
 export type ResourcePatch = Partial<Omit<CommandOf<'setResourceProperties'>, 'type' | 'resource'>>;
 
 type ResourceProperty = Property<Resource, ResourcePatch>;
 
 const restartActions: readonly RestartAction[] = ['doNotRestart', 'restart', 'restartAffectGroup'];
 
-/** `S:`, or the path of the folder in which the volume is mounted (L-14). */
+/** Returns a volume's drive letter, such as `S:`, or its mount point path (L-14). */
 function driveOf(world: World, id: DiskId | undefined): string {
   const disk = id === undefined ? undefined : world.entities.disk[id];
   return disk === undefined ? '' : volumeName(world, disk);
 }
 
-/** A polling interval: unset = the greatest DWORD = as the type has it, which the menu's command calls 0 (R-33). */
+/**
+ * Defines a polling interval. "Use the resource type's value" is the maximum DWORD in cluster.exe and 0 in
+ * the engine command (R-33).
+ */
 const interval = (
   name: string,
   read: (row: Resource) => number | null,
@@ -44,7 +47,7 @@ const number = (
   usual: number,
 ): ResourceProperty => ({ name, kind: 'D', read: (_, row) => read(row), write, usual });
 
-/** Common properties of a resource (R-31 to R-45). */
+/** A resource's common properties (R-31 to R-45). */
 export const commonProperties: readonly ResourceProperty[] = [
   { name: 'Name', kind: 'S', read: (_, row) => row.name },
   { name: 'Type', kind: 'S', read: (_, row) => row.resourceType },
@@ -128,7 +131,7 @@ const boolean = (name: string, key: keyof ResourceParameterFields, usual: number
   usual,
 });
 
-/** How long an Exchange resource may be silent (E-42). */
+/** How long an Exchange resource can take to respond to an IsAlive check (E-42). */
 const isAliveTimeout: ResourceProperty = {
   name: 'IsAliveTimeout',
   kind: 'D',
@@ -203,7 +206,7 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
   ],
 };
 
-/** Private properties of a resource of this type. */
+/** Returns the private properties for a resource type. */
 export function privateProperties(resourceType: ResourceTypeName): readonly ResourceProperty[] {
   const own = privateByType[resourceType];
   if (own !== undefined) return own;

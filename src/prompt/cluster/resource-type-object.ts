@@ -8,7 +8,7 @@ import { type Property, propertyListing, readProperties } from './properties.ts'
 
 type TypePatch = Partial<Omit<CommandOf<'setResourceTypeProperties'>, 'type' | 'resourceType'>>;
 
-/** Common properties of a resource type. */
+/** A resource type's common properties. */
 const properties: readonly Property<KnownResourceType, TypePatch>[] = [
   { name: 'DllName', kind: 'S', read: (_, type) => type.dll },
   { name: 'Name', kind: 'S', read: (_, type) => type.name },
@@ -35,7 +35,7 @@ const properties: readonly Property<KnownResourceType, TypePatch>[] = [
   },
 ];
 
-/** `cluster resourcetype` (C-5). */
+/** Implements `cluster resourcetype` (C-5). */
 export const resourceTypeObject: ObjectSpec = {
   options: {
     list: { spelling: 'list', value: 'none' },

@@ -2,10 +2,13 @@ import type { World } from '#domain';
 import type { PromptWait } from '../prompt-types.ts';
 import { has, type ObjectCall, valueFor } from './options.ts';
 
-/** `/moveto` without `/wait` gives the prompt back after this long (C-8). */
+/** The default timeout for `/moveto` when `/wait` is not specified (C-8). */
 export const moveWaitMs = 20_000;
 
-/** The wait of a line: `/wait` without a number waits until it is done; without `/wait` as long as `usualMs`, 0 = not at all. */
+/**
+ * Interprets `/wait[:seconds]`. A bare `/wait` has no timeout. Without the option, the timeout is
+ * `defaultMs`, where 0 means no wait.
+ */
 export function waitFor(
   call: ObjectCall,
   done: (world: World) => boolean,

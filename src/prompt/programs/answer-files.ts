@@ -3,7 +3,9 @@ import type { PromptPlace } from '../prompt-types.ts';
 import { fullPath } from './folders.ts';
 import { reachesWindows } from './hosts.ts';
 
-/** The answer file at a path of this computer, or in the administrative share `\\server\c$` of one that it reaches; undefined when there is none. */
+/**
+ * Finds a Setup answer file at a local path or on a reachable server's `\\server\c$` administrative share.
+ */
 export function answerFileAt(world: World, at: PromptPlace, typed: string): AnswerFile | undefined {
   const [, server, rest] = /^\\\\([^\\]+)\\c\$\\(.+)$/i.exec(typed) ?? [];
   const from = nodeNamed(world, at.node);
@@ -14,7 +16,7 @@ export function answerFileAt(world: World, at: PromptPlace, typed: string): Answ
   return holder.answerFiles?.find(({ file }) => sameName(file, path));
 }
 
-/** The lines of an answer file, as Setup writes them. */
+/** Formats an answer file as Exchange Setup would write it. */
 export function answerLines({ components, path }: AnswerFile): readonly string[] {
   const action = (component: AnswerFile['components'][number]): string =>
     components.includes(component) ? 'Install' : 'None';

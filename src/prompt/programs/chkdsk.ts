@@ -3,10 +3,10 @@ import { blank, printed, say } from '../answers.ts';
 import type { Program } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 
-/** Size of the local drive in MB, as it is shown. */
+/** The reported size of drive C. */
 const localMb = 34_700;
 
-/** `chkdsk [drive:] [/f]`: looks a volume through. A volume that the cluster has online cannot be locked for repair. */
+/** Simulates `chkdsk [drive:] [/f]`. A volume that is online in the cluster cannot be locked for repair. */
 export const chkdsk: Program = ({ world, at, words }) => {
   const plain = words.map((word) => bare(word).toLowerCase());
   if (plain.includes('/?')) return printed([say('help.chkdsk')]);

@@ -3,7 +3,10 @@ import { deed, printed, say } from '../answers.ts';
 import type { Program } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 
-/** `convert drive: /fs:ntfs`: NTFS for a volume with FAT32, as a cluster demands (L-32); what is on it stays. */
+/**
+ * Simulates `convert drive: /fs:ntfs`, which converts a FAT32 volume without data loss. Cluster disks require
+ * NTFS (L-32).
+ */
 export const convert: Program = ({ world, at, words }) => {
   const plain = words.map((word) => bare(word).toLowerCase());
   const strange = plain.find((word) => !/^([a-z]:|\/(fs:\w+|v|x|nosecurity|\?))$/.test(word));

@@ -3,10 +3,13 @@ import type { ProgramCall } from '../prompt-types.ts';
 import { answerFileAt, answerLines } from './answer-files.ts';
 import { fullPath, isFolder } from './folders.ts';
 
-/** What is found at a path: the lines of a text file, or why there are none. */
+/** The lines of a text file, or the reason it cannot be read. */
 export type FoundFile = { readonly lines: readonly string[] } | 'isFolder' | 'noFile' | 'noFolder';
 
-/** Reads a text file: cluster.log, once the Cluster service has run, and the answer files that Setup wrote. */
+/**
+ * Reads a simulated text file. The only files are Setup answer files and cluster.log, which exists once the
+ * Cluster service has run (Q-12).
+ */
 export function fileAt({ world, at, reader }: ProgramCall, typed: string): FoundFile {
   const answers = answerFileAt(world, at, typed);
   if (answers !== undefined) return { lines: answerLines(answers) };

@@ -2,7 +2,7 @@ import type { PromptPlace } from '../prompt-types.ts';
 
 const folders: readonly string[] = ['c:', 'c:\\windows', 'c:\\windows\\cluster', 'c:\\windows\\system32'];
 
-/** The path that was typed, seen from the current folder: with its drive, without a backslash at its end. */
+/** Resolves a path against the current directory. The result has a drive letter and no trailing backslash. */
 export function fullPath({ cwd }: PromptPlace, typed: string): string {
   const drive = cwd.slice(0, 2);
   const whole = /^[a-z]:/i.test(typed)
@@ -18,7 +18,7 @@ export function fullPath({ cwd }: PromptPlace, typed: string): string {
   return parts.join('\\');
 }
 
-/** Whether there is such a folder on the drive that every server has. */
+/** Whether the folder exists on the simulated system drive. */
 export function isFolder(path: string): boolean {
   return folders.includes(path.toLowerCase());
 }

@@ -21,17 +21,17 @@ import {
   windowsAlive,
 } from '#domain';
 
-/** An IP Address resource that is online, where its owner has it. */
+/** An online IP Address resource and the adapter that it is bound to. */
 export interface ClusterAddress {
   readonly resource: Resource;
   readonly address: string;
   readonly mask: string;
   readonly nic: Nic;
-  /** The network name that stands on it, if any. */
+  /** The online network name that depends on this address, if any. */
   readonly name: string | null;
 }
 
-/** The addresses that cluster resources bring to a computer now. */
+/** Returns the cluster IP addresses that a node currently hosts. */
 export function clusterAddressesOn(world: World, node: ComputerNode): readonly ClusterAddress[] {
   return rows(world, 'resource').flatMap((resource) => {
     const { address, mask = '', network } = resource.parameters;
@@ -54,11 +54,10 @@ function nameOn(world: World, address: Resource): string | null {
   return named === undefined ? null : (networkNameOf(named) ?? null);
 }
 
-/** Whether a text is written as an address. */
 export const isQuad = (text: string): boolean =>
   /^\d{1,3}(\.\d{1,3}){3}$/.test(text) && text.split('.').every((part) => Number(part) <= 255);
 
-/** The address behind a name, as this computer finds it; null when nobody knows it. */
+/** Resolves a host name from the given node. Returns null if resolution fails. */
 export function resolve(world: World, from: ComputerNode, typed: string): string | null {
   const host = typed.toLowerCase();
   if (isQuad(host)) return host;
@@ -77,7 +76,7 @@ export function resolve(world: World, from: ComputerNode, typed: string): string
   return under?.find((address) => address !== undefined) ?? null;
 }
 
-/** A computer knows its own name by the connection that is bound first (W-37). */
+/** A computer's own name resolves to the first connection in its binding order (W-37). */
 function firstBound(world: World, node: ComputerNode): string | null {
   return nicsInBindingOrder(world, node).find((nic) => nic.address !== '')?.address ?? null;
 }
@@ -87,10 +86,9 @@ function firstAddress(world: World, node: ComputerNode): string | null {
   return (nics.find((nic) => nic.registerInDns) ?? nics[0])?.address ?? null;
 }
 
-/** How an echo request fares. */
 export type Echo = 'replies' | 'timedOut' | 'unreachable';
 
-/** Sends an echo request to an address. */
+/** Simulates an ICMP echo request. */
 export function echoTo(world: World, from: ComputerNode, address: string): Echo {
   if (address === '127.0.0.1') return 'replies';
   const own = nicsOf(world, from);
@@ -116,22 +114,30 @@ export function echoTo(world: World, from: ComputerNode, address: string): Echo 
   return heard ? 'replies' : missing(world, own);
 }
 
-/** Whether a foreign machine with this address is heard: it stands on the network of the users (F-21). */
+/**
+ * Whether the adapter can reach an external host with this address. Such hosts are on the client network
+ * (F-21).
+ */
 const reachesOutside = (world: World, nic: Nic, address: string): boolean =>
   reachesUsers(world, nic) && networkAddress(nic.address, nic.mask) === networkAddress(address, nic.mask);
 
-/** Whether frames pass between two connections: wires, addresses, and no cut on the way (W-9). */
+/**
+ * Whether two adapters can communicate, given their cabling, their addresses and any network partition (W-9).
+ */
 function hears(world: World, mine: Nic, theirs: Nic): boolean {
   const subnet = networkAddress(mine.address, mine.mask);
   return nicsReachEachOther(world, mine, theirs) && !isCut(world, mine.node, theirs.node, { subnet });
 }
 
-/** Nobody answered: with a connection that works the request is lost, without one it never leaves. */
+/**
+ * An unanswered request times out if the sender has a working adapter. Otherwise, the destination is
+ * unreachable.
+ */
 function missing(world: World, own: readonly Nic[]): Echo {
   return own.some((nic) => nicWorks(world, nic)) ? 'timedOut' : 'unreachable';
 }
 
-/** Whether this computer can talk to Windows on another one (or on itself). */
+/** Whether Windows is running on `other` and is reachable from `from`, which can be the same node. */
 export function reachesWindows(world: World, from: ComputerNode, other: ComputerNode): boolean {
   if (!windowsAlive(world, other.id)) return false;
   if (from.id === other.id) return true;

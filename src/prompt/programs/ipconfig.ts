@@ -4,7 +4,7 @@ import type { Program, PromptLine, PromptText } from '../prompt-types.ts';
 import type { PromptKey } from '../text-keys.ts';
 import { clusterAddressesOn } from './hosts.ts';
 
-/** `ipconfig [/all]`: the connections with the addresses that cluster resources brought along. */
+/** Simulates `ipconfig [/all]`. The output includes the addresses of online cluster resources. */
 export const ipconfig: Program = ({ world, at, words }) => {
   const [option = ''] = words.map((word) => word.toLowerCase().replace('-', '/'));
   const node = nodeNamed(world, at.node);

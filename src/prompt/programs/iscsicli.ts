@@ -12,14 +12,14 @@ import { deed, printed, raw, say } from '../answers.ts';
 import type { Answer, Program, PromptLine } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 
-/** The port at which portals listen. */
+/** The TCP port that iSCSI target portals listen on. */
 const socket = '3260';
 const done = [say('iscsi.done')];
 
 const deviceName = (world: World, array: DeviceId): string => world.entities.device[array]?.name ?? '';
 const nameOf = (world: World, array: DeviceId): string => targetName(deviceName(world, array));
 
-/** Arrays on which the initiator is logged on, each with the number of its session. */
+/** Returns the storage arrays that the initiator is logged on to, with their session IDs. */
 function sessionsOf({
   iscsi,
 }: ComputerNode): readonly { readonly array: DeviceId; readonly session: string }[] {
@@ -61,7 +61,7 @@ const verbs: Readonly<Record<string, Verb>> = {
             .targets.filter(({ persistent }) => persistent)
             .map(({ array }) => raw(`    ${nameOf(world, array)}`)),
         ),
-  // Until the restart; the window's check box is what makes it last.
+  // This logon lasts only until a restart. A persistent logon requires the check box in iSCSI Initiator.
   qlogintarget: (_world, { name: node }, [target, ...rest]) =>
     target === undefined || rest.length > 0
       ? null
@@ -86,7 +86,7 @@ const verbs: Readonly<Record<string, Verb>> = {
   },
 };
 
-/** `iscsicli`: tells the initiator of portals, looks at targets and sessions, logs on and off (T-18). */
+/** Simulates `iscsicli`, which manages iSCSI target portals, targets and sessions (T-18). */
 export const iscsicli: Program = ({ world, at, words }) => {
   const [verb = '', ...rest] = words.map(bare);
   const node = nodeNamed(world, at.node);

@@ -13,19 +13,19 @@ import { blank, deed, printed, raw, say } from '../answers.ts';
 import type { Answer, Program, PromptLine } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 
-/** The name by which Windows knows a volume for good, whatever its letter; the system volume has number 0. */
+/** Returns the volume GUID path for a disk number. The system volume is number 0. */
 function volumeId(number: number): string {
   return `\\\\?\\Volume{6f1a2c40-5b7e-11d8-a0c3-${number.toString(16).padStart(12, '0')}}\\`;
 }
 
-/** Volumes that this computer can talk to: a disk that another node of a cluster holds is none of them. */
+/** Returns the volumes that this node can access, excluding disks owned by another cluster node. */
 function volumesHere(world: World, node: ComputerNode): readonly Disk[] {
   return visibleDisks(world, node.id).filter(
     (disk) => disk.volume !== null && ownsDisk(world, node.id, disk.id),
   );
 }
 
-/** Letter and folder under which this computer has the volume. */
+/** Returns the volume's drive letter and mount point on this node. */
 function placesOf(world: World, node: ComputerNode, disk: Disk): readonly string[] {
   if (!diskHolders(world, disk.id).includes(node.id)) return [];
   const letter = disk.volume?.letter ?? '';
@@ -47,7 +47,7 @@ function listing(world: World, node: ComputerNode): readonly PromptLine[] {
 
 const isRoot = (place: string): boolean => /^[A-Za-z]:\\?$/.test(place);
 
-/** The volume that this computer has at the place; null = there is none. */
+/** Returns the disk number of the volume mounted at a path, or null if there is none. */
 function volumeAt(world: World, node: ComputerNode, place: string): number | null {
   if (/^c:\\?$/i.test(place)) return 0;
   const disk = diskAt(world, place.replace(/:?\\?$/, ''));
@@ -88,7 +88,10 @@ function mount(world: World, node: ComputerNode, place: string, volume: string):
   });
 }
 
-/** `mountvol`: which volume is where; with a place and a volume it mounts it there, with `/d` takes it away, with `/l` names it (L-14). */
+/**
+ * Simulates `mountvol`, which lists and creates mount points. `/d` removes one, and `/l` displays its volume
+ * name (L-14).
+ */
 export const mountvol: Program = ({ world, at, words }) => {
   const node = nodeNamed(world, at.node);
   const [place = '', what = '', ...more] = words.map(bare);

@@ -10,7 +10,10 @@ const columns = [
   { header: 'nbtstat.status', width: 10 },
 ] as const;
 
-/** `nbtstat -n`, `-a name`, `-A address`: NetBIOS names, those of online Network Name resources among them. */
+/**
+ * Simulates `nbtstat -n`, `-a name` and `-A address`. The NetBIOS name tables include online Network Name
+ * resources.
+ */
 export const nbtstat: Program = ({ world, at, words }) => {
   const [option = '', target] = words.map(bare);
   const node = nodeNamed(world, at.node);

@@ -11,7 +11,7 @@ import type { Answer, ProgramCall } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 import { netError } from './net-service.ts';
 
-/** How German Windows calls the groups. As a line of a file runs in every language, so does one with these. */
+/** The group names in German Windows. They are always accepted, so scripts work in any interface language. */
 const german: Readonly<Record<string, string>> = {
   administratoren: localAdministratorsGroup,
   'domänen-admins': 'Domain Admins',
@@ -22,7 +22,7 @@ const german: Readonly<Record<string, string>> = {
 const inEnglish = (word: string): string =>
   word.replace(/[^\\]+$/, (name) => german[name.toLowerCase()] ?? name);
 
-/** `net localgroup [Administrators [account ... {/ADD | /DELETE}]]`: the group of the computer at which it is typed (L-47). */
+/** Simulates `net localgroup [Administrators [account ... {/ADD | /DELETE}]]` on the local server (L-47). */
 export function localGroup({ world, at }: ProgramCall, words: readonly string[]): Answer {
   const plain = words.map((word) => inEnglish(bare(word)));
   const switches = plain.filter((word) => word.startsWith('/'));

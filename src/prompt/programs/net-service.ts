@@ -5,7 +5,10 @@ import type { WindowsErrorCode } from '../errors.ts';
 import type { Answer, ProgramCall, PromptLine } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 
-/** Switches of the Cluster service, with the short forms of 2003 (Q-41 to Q-45). `list`: names follow. */
+/**
+ * Cluster service startup switches and their Windows Server 2003 abbreviations (Q-41 to Q-45). A `list`
+ * switch takes node names.
+ */
 const switches: Readonly<Record<string, 'alone' | 'list' | 'number'>> = {
   fixquorum: 'alone',
   fq: 'alone',
@@ -24,7 +27,7 @@ const switches: Readonly<Record<string, 'alone' | 'list' | 'number'>> = {
   ng: 'alone',
 };
 
-/** A failure as NET tells it: Windows' own codes with a heading, NET's with the way to its help. */
+/** Formats an error as net.exe does. System errors get a heading, and NET errors refer to NET HELPMSG. */
 export function netError(code: WindowsErrorCode, ...params: readonly PromptLine[]): Answer {
   return printed([...netErrorLines(code), ...params], code);
 }
@@ -34,7 +37,7 @@ function netErrorLines(code: WindowsErrorCode): readonly PromptLine[] {
   return [say('error.netHeading', { code }), blank, say(`error.e${code}`)];
 }
 
-/** NET has codes of its own for a service that runs already, does not run, or has nothing to run for. */
+/** Maps errors to the codes that net.exe uses when a service is already running, not running or disabled. */
 function netCode(code: WindowsErrorCode): WindowsErrorCode {
   if (code === 1056) return 2182;
   if (code === 5042) return 1058;
@@ -44,7 +47,7 @@ function netCode(code: WindowsErrorCode): WindowsErrorCode {
 const isClusterService = (word: string | undefined): boolean =>
   ['clussvc', 'cluster service'].includes(bare(word ?? '').toLowerCase());
 
-/** `net start clussvc [/switch]`. */
+/** Simulates `net start clussvc [/switch]`. */
 export function startService(call: ProgramCall, words: readonly string[]): Answer {
   const { world, at } = call;
   const [service, ...rest] = words;
@@ -68,7 +71,7 @@ export function startService(call: ProgramCall, words: readonly string[]): Answe
   });
 }
 
-/** `net stop clussvc`. */
+/** Simulates `net stop clussvc`. */
 export function stopService(call: ProgramCall, words: readonly string[]): Answer {
   const { world, at } = call;
   const [service, ...rest] = words;
@@ -93,7 +96,10 @@ function isStarted(world: World, name: string): boolean {
   return !['stopped', 'waitingForRestart', ''].includes(path);
 }
 
-/** Services besides the Cluster service: they run and others need them, so that they cannot be stopped (C-13). */
+/**
+ * Handles services other than the Cluster service. They are always running and cannot be stopped, because
+ * other services depend on them (C-13).
+ */
 function otherService(typed: string | undefined, whenKnown: WindowsErrorCode): Answer {
   const known = [
     'rpcss',
@@ -107,7 +113,10 @@ function otherService(typed: string | undefined, whenKnown: WindowsErrorCode): A
   return known.includes(bare(typed ?? '').toLowerCase()) ? netError(whenKnown) : netError(2185);
 }
 
-/** The switches as the Cluster service gets them: `/forcequorum NODE1,NODE2`. Null when there is no such switch. */
+/**
+ * Normalizes startup switches to a form such as `/forcequorum NODE1,NODE2`. Returns null if any switch is
+ * invalid.
+ */
 function readSwitches(words: readonly string[]): string | null {
   const parts = words
     .map(bare)

@@ -8,7 +8,7 @@ import { localGroup } from './net-local-group.ts';
 import { netError, startService, stopService } from './net-service.ts';
 import { netTime } from './time.ts';
 
-/** Services that every server runs. */
+/** Services that run on every server. */
 const usualServices = [
   'COM+ Event System',
   'Computer Browser',
@@ -23,7 +23,7 @@ const usualServices = [
 ];
 const exchangeServices = ['Microsoft Exchange System Attendant', 'Microsoft Exchange Information Store'];
 
-/** The parts of NET that this room has. */
+/** The supported net.exe subcommands. */
 const parts: Readonly<Record<string, (call: ProgramCall, words: readonly string[]) => Answer>> = {
   start: (call, words) => (words.length === 0 ? started(call) : startService(call, words)),
   stop: (call, words) => stopService(call, words),
@@ -34,7 +34,7 @@ const parts: Readonly<Record<string, (call: ProgramCall, words: readonly string[
   help: () => printed([say('help.net')]),
 };
 
-/** `net start`, `net stop`, `net use`, `net localgroup`, `net time`, `net helpmsg`. */
+/** Simulates `net start`, `net stop`, `net use`, `net localgroup`, `net time` and `net helpmsg`. */
 export const net: Program = (call) => {
   const [part = '', ...words] = call.words;
   const known = Object.hasOwn(parts, part.toLowerCase()) ? parts[part.toLowerCase()] : undefined;
@@ -60,7 +60,7 @@ function started({ world, at }: ProgramCall): Answer {
   ]);
 }
 
-/** `net use` remembers nothing here: it says whether the other side could be reached. */
+/** The simulated `net use` only checks that the share is reachable. It does not store a mapping. */
 function use({ world, at }: ProgramCall, words: readonly string[]): Answer {
   const plain = words.map(bare);
   if (plain.length === 0) return printed([say('net.noEntries')]);

@@ -13,7 +13,7 @@ import { blank, deed, printed, raw, say, table } from '../answers.ts';
 import type { Program, PromptLine } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 
-/** The hosts with their states, as `nlb query` tells them (B-22, B-28a). */
+/** Returns the output of `nlb query`, which lists the hosts and their states (B-22, B-28a). */
 function queried(world: World, node: string): readonly PromptLine[] {
   const { nlb } = world;
   if (nlb === undefined) return [say('nlb.notInstalled')];
@@ -36,7 +36,7 @@ function queried(world: World, node: string): readonly PromptLine[] {
   ];
 }
 
-/** The settings that all hosts share, and the port rules (B-13, B-27). */
+/** Returns the output of `nlb display`, which lists the cluster settings and port rules (B-13, B-27). */
 function displayed(world: World, node: string): readonly PromptLine[] {
   const { nlb } = world;
   if (nlb === undefined) return [say('nlb.notInstalled')];
@@ -46,10 +46,10 @@ function displayed(world: World, node: string): readonly PromptLine[] {
   return [say('nlb.heading', { nlb: nlb.name, address: nlb.address, node }), raw(nlb.mode), blank, ...rules];
 }
 
-/** First bytes of the hardware address that the hosts share, by the mode (B-18). */
+/** The cluster MAC address prefix for each operation mode (B-18). */
 const macPrefix = { unicast: '02-bf', multicast: '03-bf', igmp: '01-00-5e-7f' } as const;
 
-/** The hardware addresses that belong to the address of a cluster (B-18, B-27). */
+/** Lists the MAC addresses derived from a cluster IP address (B-18, B-27). */
 function hardwareAddresses(address: string): readonly PromptLine[] {
   const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
   const row = (mode: NlbMode): readonly string[] => {
@@ -67,7 +67,7 @@ function hardwareAddresses(address: string): readonly PromptLine[] {
   ];
 }
 
-/** Whether this host answers the ports of the rule that covers one (B-27). */
+/** Reports this host's state for the port rule that covers `port` (B-27). */
 function queriedPort(world: World, host: NlbHost, port: number): readonly PromptLine[] {
   const rule = world.nlb === undefined ? undefined : ruleForPort(world.nlb, port);
   if (rule === undefined) return [say('nlb.noRule', { port })];
@@ -81,13 +81,13 @@ function isAddress(word: string): boolean {
   return /^(\d{1,3}\.){3}\d{1,3}$/.test(word) && word.split('.').every((part) => Number(part) <= 255);
 }
 
-/** What a word means as the port of a rule. */
+/** Parses a port number or `all`. Returns null for anything else. */
 function portOf(word: string): number | 'all' | null {
   if (word === 'all') return 'all';
   return /^\d{1,5}$/.test(word) && Number(word) <= 65_535 ? Number(word) : null;
 }
 
-/** `nlb` and its old name `wlbs`: looks at this host and controls it (B-22 to B-27). */
+/** Simulates `nlb` (formerly `wlbs`), which queries and controls the local NLB host (B-22 to B-27). */
 export const nlb: Program = ({ world, at, words }) => {
   const [verb = '', word = '', ...more] = words.map((one) => bare(one).toLowerCase());
   const usage = [say('help.nlb')];

@@ -2,12 +2,12 @@ import { blank, deed, printed, say } from '../answers.ts';
 import type { Program } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 
-/** Switches that take a word of their own; only the file matters here. */
+/** Switches that take a value. Only `/f` affects the simulation. */
 const withValue = ['/f', '/j', '/n', '/d', '/m'];
 
 /**
- * `ntbackup` opens the window of Backup (A-4); `ntbackup backup systemstate /f "path"` backs up the System State at once
- * (A-10). A set for Automated System Recovery is made in the window only.
+ * Simulates `ntbackup`. Without arguments, it opens the Backup window (A-4). `ntbackup backup systemstate /f
+ * "path"` starts a System State backup (A-10). An ASR backup set can only be created in the window.
  */
 export const ntbackup: Program = ({ at, words }) => {
   const plain = words.map(bare);
@@ -27,7 +27,7 @@ export const ntbackup: Program = ({ at, words }) => {
   });
 };
 
-/** The file after `/f`. */
+/** Returns the value of `/f`, or null if it is missing. */
 function fileOf(words: readonly string[]): string | null {
   const place = words.findIndex((word) => word.toLowerCase() === '/f');
   return place === -1 ? null : (words[place + 1] ?? null);

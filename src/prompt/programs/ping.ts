@@ -4,11 +4,11 @@ import type { Answer, Program } from '../prompt-types.ts';
 import { bare, isOption } from '../tokens.ts';
 import { echoTo, isQuad, resolve } from './hosts.ts';
 
-/** Options that are followed by a number. */
+/** Options that take a numeric value. */
 const numbered = ['n', 'l', 'i', 'v', 'r', 's', 'w'];
 const flags = ['t', 'a', 'f'];
 const usualCount = 4;
-/** Replies of one line; more would only fill the window. */
+/** Caps `-n` so that the output does not flood the window. */
 const mostReplies = 100;
 
 interface Request {
@@ -16,7 +16,7 @@ interface Request {
   readonly count: number;
 }
 
-/** `ping host`: four echo requests over the wires as they are now. */
+/** Simulates `ping host` against the current network state. Sends four echo requests by default. */
 export const ping: Program = ({ world, at, words }) => {
   const request = readRequest(words);
   if ('output' in request) return request;

@@ -15,11 +15,11 @@ import { bare } from '../tokens.ts';
 const rootName = 'HKEY_LOCAL_MACHINE';
 const types: readonly RegistryValueType[] = ['REG_SZ', 'REG_EXPAND_SZ', 'REG_MULTI_SZ', 'REG_DWORD'];
 
-/** What a line of REG says. */
+/** Parsed reg.exe arguments. `below` is set by `/s` (include subkeys). */
 interface Wanted {
-  /** Below HKEY_LOCAL_MACHINE; empty = the root itself. */
+  /** The key path relative to HKEY_LOCAL_MACHINE. Empty for the root. */
   readonly key: string;
-  /** Name of a value, empty = the default value; null = none was named. */
+  /** The value name. Empty for the default value, or null if no value was specified. */
   readonly name: string | null;
   readonly valueType: RegistryValueType;
   readonly data: string;
@@ -33,7 +33,7 @@ const fullName = (key: string): string => (key === '' ? rootName : `${rootName}\
 
 const parts: Readonly<Record<string, (node: ComputerNode, wanted: Wanted) => Answer>> = { query, add };
 
-/** `reg query`, `reg add`: the registry of this server, as far as values were set in this room. */
+/** Simulates `reg query` and `reg add`. The registry contains only values that were set in the simulation. */
 export const reg: Program = ({ world, at, words }) => {
   const [part = '', ...rest] = words.map(bare);
   if (part === '' || [part, ...rest].includes('/?')) return printed([say('help.reg')], part === '' ? 1 : 0);
@@ -75,7 +75,7 @@ function withValue(option: string, value: string): Partial<Wanted> | Answer | nu
   return valueType === undefined ? wrong(say('reg.typeUnknown', { word: value })) : { valueType };
 }
 
-/** The key without its root; null when it is below another root. */
+/** Strips the HKLM prefix from a key path. Returns null for any other root key. */
 function keyBelowRoot(typed: string): string | null {
   const [root = '', ...parts] = typed.replace(/\\$/, '').split('\\');
   return ['hklm', rootName.toLowerCase()].includes(root.toLowerCase()) ? parts.join('\\') : null;
@@ -102,7 +102,7 @@ function valueLine({ name, valueType, data }: RegistryValue): PromptLine {
 const childrenOf = (node: ComputerNode, key: string): readonly string[] =>
   subkeysOf(node, key).map((name) => (key === '' ? name : `${key}\\${name}`));
 
-/** A key's values, and the names of the keys right below it. */
+/** Lists a key's values and its immediate subkeys. */
 function shallow(node: ComputerNode, key: string): readonly PromptLine[] {
   const children = childrenOf(node, key).map((child) => raw(fullName(child)));
   return [...listing(node, key), ...(children.length === 0 ? [] : [blank, ...children])];
@@ -112,7 +112,7 @@ function tree(node: ComputerNode, key: string): readonly PromptLine[] {
   return [...listing(node, key), ...childrenOf(node, key).flatMap((child) => tree(node, child))];
 }
 
-/** The product asks before it replaces a value; nobody is asked here, so that it has to be said. */
+/** The real reg.exe prompts before overwriting a value. This version cannot prompt, so it requires `/f`. */
 function add(node: ComputerNode, { key, name, valueType, data, force }: Wanted): Answer {
   if (name === null) return wrong(say('reg.incomplete'));
   const there = registryValuesOf(node, key).some((one) => sameName(one.name, name));

@@ -22,7 +22,7 @@ import { time, w32tm } from './time.ts';
 
 const letters = [...'abcdefghijklmnopqrstuvwxyz'];
 
-/** Everything that can stand at the beginning of a line, in lower case and without `.exe`. */
+/** All programs and built-in commands, keyed by lowercase name without `.exe`. */
 export const programs: Readonly<Record<string, Program>> = {
   ...shellWords,
   ...Object.fromEntries(letters.map((letter) => [`${letter}:`, changeDrive(letter.toUpperCase())])),
@@ -51,7 +51,7 @@ export const programs: Readonly<Record<string, Program>> = {
   more,
 };
 
-/** What Tab offers for the first word. */
+/** The program names that tab completion offers. */
 export const programNames: readonly string[] = Object.keys(programs).filter((name) =>
   /^[a-z]+$/.test(bare(name)),
 );

@@ -3,14 +3,17 @@ import { blank, deed, printed, say } from '../answers.ts';
 import type { Program } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 
-/** Start types as `sc` spells them. */
+/** Maps sc.exe keywords to service startup types. */
 const startTypes: Readonly<Record<string, 'automatic' | 'manual' | 'disabled'>> = {
   auto: 'automatic',
   demand: 'manual',
   disabled: 'disabled',
 };
 
-/** `sc config POP3Svc start= demand`: the start type of a service (E-23). The blank after the equals sign belongs to it. */
+/**
+ * Simulates `sc config POP3Svc start= demand`, which sets a service's startup type (E-23). The space after
+ * the equals sign is required.
+ */
 export const sc: Program = ({ world, at, words }) => {
   const [verb = '', typed = '', option = '', value = '', ...more] = words.map(bare);
   const usage = [say('help.sc')];

@@ -4,19 +4,25 @@ import { bare } from '../tokens.ts';
 import { answerFileAt } from './answer-files.ts';
 import { fullPath } from './folders.ts';
 
-/** What a switch of Setup stands for (E-39b). */
+/** Maps Exchange Setup's preparation switches to engine commands (E-39b). */
 const preparations: Readonly<Record<string, 'prepareForest' | 'prepareDomain'>> = {
   forestprep: 'prepareForest',
   domainprep: 'prepareDomain',
 };
 
-/** What Setup proposes on its pages, and writes into an answer file: both components, in the folder of every node (E-3). */
+/**
+ * The Setup defaults that are written to an answer file: both components, at the same path on every node
+ * (E-3).
+ */
 const typical = {
   components: ['messaging' as const, 'systemManagement' as const],
   path: 'C:\\Program Files\\Exchsrvr',
 };
 
-/** `setup /CreateUnattend:FILE` keeps the proposed choices in a file and installs nothing. */
+/**
+ * Handles `setup /CreateUnattend:FILE`, which writes the defaults to an answer file without installing
+ * anything.
+ */
 function record({ at }: ProgramCall, typed: string): Answer {
   const file = fullPath(at, typed);
   const { components, path } = typical;
@@ -26,7 +32,7 @@ function record({ at }: ProgramCall, typed: string): Answer {
   });
 }
 
-/** `setup /UnattendFile:FILE` carries out what an answer file says, without asking. */
+/** Handles `setup /UnattendFile:FILE`, which performs an unattended installation. */
 function unattended({ world, at }: ProgramCall, typed: string): Answer {
   const answers = answerFileAt(world, at, typed);
   if (answers === undefined) return systemError(2, say('setup.noAnswers', { file: typed }));
@@ -37,13 +43,16 @@ function unattended({ world, at }: ProgramCall, typed: string): Answer {
   });
 }
 
-/** Switches that are followed by a colon and the name of a file. */
+/** Switches that take a file name after a colon. */
 const withFile: Readonly<Record<string, (call: ProgramCall, file: string) => Answer>> = {
   createunattend: record,
   unattendfile: unattended,
 };
 
-/** `setup /ForestPrep`, `/DomainPrep`, `/CreateUnattend:FILE`, `/UnattendFile:FILE`: Exchange Setup from its CD. A program with a window: the prompt comes back at once. */
+/**
+ * Simulates Exchange Setup with `/ForestPrep`, `/DomainPrep`, `/CreateUnattend:FILE` or `/UnattendFile:FILE`.
+ * Setup is a GUI program, so the prompt returns immediately.
+ */
 export const setup: Program = (call) => {
   const { at, words } = call;
   const [word, ...more] = words.map(bare);

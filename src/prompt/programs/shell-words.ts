@@ -4,7 +4,7 @@ import type { Answer, Program } from '../prompt-types.ts';
 import { bare } from '../tokens.ts';
 import { fullPath, isFolder } from './folders.ts';
 
-/** Words that the shell knows without a program. */
+/** The shell's built-in commands. */
 export const shellWords = {
   cls: () => ({ effect: 'clear' }),
   ver: () => printed([blank, raw('Microsoft Windows [Version 5.2.3790]')]),
@@ -25,7 +25,7 @@ export const shellWords = {
   'cd\\': ({ at }) => changeFolder(at, '\\'),
 } as const satisfies Readonly<Record<string, Program>>;
 
-/** `Q:`: the drive has to be there for this server. */
+/** Creates a drive change command, such as `Q:`. The drive must be mounted on this server. */
 export const changeDrive =
   (letter: string): Program =>
   ({ world, at }) => {
@@ -51,7 +51,7 @@ function changeFolder(at: Parameters<Program>[0]['at'], typed: string): ReturnTy
   return { place: { ...at, cwd: path.length <= 2 ? `${path}\\` : path } };
 }
 
-/** The user at whose prompt it is; a line that comes from nobody's has none. */
+/** Prints the logged-on user, or nothing if no user is logged on. */
 function whoAmI(world: World, name: string): Answer {
   const node = nodeNamed(world, name);
   const user = node === undefined ? null : loggedOnUser(node);

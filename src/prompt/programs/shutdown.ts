@@ -10,10 +10,13 @@ type Wanted = Record<'s' | 'r' | 'a' | 'f' | 'help', boolean> & {
   bad: string;
 };
 
-/** Longest delay that the tool takes, in seconds. */
+/** The largest value that `-t` accepts. */
 const longestSeconds = 600;
 
-/** `shutdown -s|-r [-m \\computer] [-t seconds] [-f] [-c "comment"]`: the commands of Start ▸ Shut Down, for any server in reach. */
+/**
+ * Simulates `shutdown -s|-r [-m \\computer] [-t seconds] [-f] [-c "comment"]`, which shuts down or restarts
+ * any reachable server.
+ */
 export const shutdown: Program = ({ world, at, words }) => {
   const wanted = readWords(words, at.node);
   if (wanted.help) return printed([say('help.shutdown')]);

@@ -5,7 +5,7 @@ import type { PromptKey } from '../text-keys.ts';
 
 const row = (label: PromptKey, value: PromptText): PromptLine => ({ kind: 'field', label, value });
 
-/** `systeminfo`: what the computer is, with the service pack of its Windows. */
+/** Simulates `systeminfo`, which prints the host name, Windows edition, service pack and domain. */
 export const systeminfo: Program = ({ world, at, words }) => {
   const node = nodeNamed(world, at.node);
   if (node === undefined || node.edition === 'none') return printed([], 1);

@@ -12,7 +12,7 @@ const complaints = {
 const asText = (lines: readonly string[]): readonly PromptLine[] =>
   lines.length === 0 ? [] : [raw(lines.join('\n'))];
 
-/** `type file …`: prints text files one after the other; of several each has its name above it. */
+/** Simulates `type file …`. If there are several files, each is preceded by its name. */
 export const typeFile: Program = (call) => {
   const names = call.words.map(bare);
   if (names.includes('/?')) return printed([say('help.type')]);
@@ -29,10 +29,10 @@ export const typeFile: Program = (call) => {
   );
 };
 
-/** `… | more`: passes on what it is given; a window that scrolls needs no pages. */
+/** Simulates `more` without paging, because the window can scroll. */
 export const more: Program = (call) => (call.input === null ? typeFile(call) : printed(asText(call.input)));
 
-/** What `find` was asked for. */
+/** Parsed find.exe arguments. `wanted` is the search string. */
 interface Search {
   readonly wanted: string;
   readonly files: readonly string[];
@@ -42,10 +42,10 @@ interface Search {
   readonly counts: boolean;
 }
 
-/** Exit codes of find.exe: found, nothing found, asked for something that cannot be. */
+/** The exit codes of find.exe: match, no match and error. */
 const exits = { found: 0, nothing: 1, wrong: 2 } as const;
 
-/** `find [/i] [/v] [/n] [/c] "text" [file …]`: the lines with a text, of files or of what another command printed. */
+/** Simulates `find [/i] [/v] [/n] [/c] "text" [file …]`, which searches files or piped input. */
 export const find: Program = (call) => {
   if (call.words.some((word) => bare(word) === '/?')) return printed([say('help.find')]);
   const search = readSearch(call.words);
@@ -92,7 +92,7 @@ function inFiles(call: ProgramCall, search: Search): Answer {
 function hits(lines: readonly string[], { wanted, ignoresCase, inverts }: Search) {
   const folded = (text: string): string => (ignoresCase ? text.toLowerCase() : text);
   const part = folded(wanted);
-  // An empty text is in no line, as find.exe has it.
+  // As in find.exe, an empty string matches no lines.
   const has = (line: string): boolean => part !== '' && folded(line).includes(part);
   return lines
     .map((line, index) => ({ line, number: index + 1 }))

@@ -6,7 +6,7 @@ import { netError } from './net-service.ts';
 
 const daySeconds = 86_400;
 
-/** Time of day as `time` shows it. */
+/** Formats a time of day as HH:MM:SS. */
 function timeOfDay(atMs: number): string {
   const seconds = ((Math.floor(atMs / 1000) % daySeconds) + daySeconds) % daySeconds;
   const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
@@ -15,7 +15,7 @@ function timeOfDay(atMs: number): string {
 
 const domainTime = (world: World): number => world.startsAtMs + world.now;
 
-/** `time`: what the clock of this computer shows; with a time it sets the clock. */
+/** Simulates `time`, which displays or sets the server's clock. */
 export const time: Program = ({ world, at, words }) => {
   const node = nodeNamed(world, at.node);
   if (node === undefined) return printed([], 1);
@@ -30,7 +30,10 @@ export const time: Program = ({ world, at, words }) => {
   });
 };
 
-/** `net time [\\computer | /domain] [/set] [/y]`: the domain controller's time, or this clock set by it. */
+/**
+ * Simulates `net time [\\computer | /domain] [/set] [/y]`, which displays the domain controller's time or
+ * synchronizes with it.
+ */
 export function netTime({ world, at }: ProgramCall, words: readonly string[]): Answer {
   const node = nodeNamed(world, at.node);
   const controller = world.entities.device[world.directory.controller]?.name ?? '';
@@ -52,7 +55,7 @@ export function netTime({ world, at }: ProgramCall, words: readonly string[]): A
   });
 }
 
-/** `w32tm /resync`: the Windows Time service asks the domain for the time at once. */
+/** Simulates `w32tm /resync`, which immediately synchronizes the clock with the domain. */
 export const w32tm: Program = ({ world, at, words }) => {
   const node = nodeNamed(world, at.node);
   const [what = ''] = words.map((word) => bare(word).toLowerCase());

@@ -4,18 +4,18 @@ import { firstOf, playMended } from './play-mended.ts';
 import type { SparedList, StoodWeakness } from './spared-types.ts';
 import { stoodBeforeOutages } from './stood.ts';
 
-/** How far the search is: runs played, of those known to be needed. */
+/** The number of completed replays (`done`) and the total known so far (`of`). */
 export interface SparedProgress {
   readonly done: number;
   readonly of: number;
 }
 
-/** Less than this saved is no lesson, in user-minutes. */
+/** Savings of fewer user-minutes than this are not reported. */
 const WORTH_TELLING = 1;
 
 /**
- * Finds what would have spared the minutes: plays the run again with each weakness mended that stood before an outage, then with all
- * of them. Yields after each run, so that whoever asks can tell how far it is; the answer is the same each time.
+ * Determines how much downtime could have been avoided. Replays the run once with each existing weakness
+ * fixed, then with all of them fixed. Yields progress between replays. The result is deterministic.
  */
 export function* findSpared(session: Session): Generator<SparedProgress, SparedList> {
   const stood = stoodBeforeOutages(session);
@@ -39,7 +39,7 @@ export function* findSpared(session: Session): Generator<SparedProgress, SparedL
   return [...told, { weakness: 'all', subject: '', since, outage, lostUserMinutes: lost, without, parts }];
 }
 
-/** The same, searched to its end at once. */
+/** Runs {@link computeCounterfactualsStepwise} to completion. */
 export function sparedIn(session: Session): SparedList {
   const search = findSpared(session);
   let step = search.next();
@@ -47,7 +47,10 @@ export function sparedIn(session: Session): SparedList {
   return step.value;
 }
 
-/** The fewest weaknesses that it takes to save as much as with all of them: those that can stay are left out one after the other. */
+/**
+ * Finds a minimal set of fixes that saves as much downtime as all of them, by removing unnecessary fixes one
+ * at a time.
+ */
 function* neededParts(
   session: Session,
   stood: readonly StoodWeakness[],

@@ -5,16 +5,19 @@ import type { Stage } from '../script-runner.ts';
 import type { Session } from '../session-types.ts';
 import type { StoodWeakness } from './spared-types.ts';
 
-/** A remedy that is not possible yet is tried at each instant at which something happens, and after this long only every so often. */
+/**
+ * During this period, a fix that cannot be applied yet is retried after every event. Later, it is retried at
+ * a fixed interval.
+ */
 const EAGER_FOR_MS = 600_000;
 const AGAIN_AFTER_MS = 60_000;
 
-/** Where a run is lived through again: on a bare world, or on a session that somebody goes on with. */
+/** The simulation in which a run is replayed: a plain world, or a session that the trainee can continue. */
 export interface Again extends Omit<Stage, 'submit'> {
   submit(command: Command, actor: Actor): unknown;
 }
 
-/** Mends weaknesses as soon as they have arisen, with the commands of an administrator. */
+/** Fixes weaknesses as soon as they arise, using ordinary administrator commands. */
 class Mender {
   private open: readonly StoodWeakness[];
   private readonly given = new Set<string>();
@@ -25,7 +28,7 @@ class Mender {
     this.open = wanted;
   }
 
-  /** Lets time pass and mends on the way. */
+  /** Advances to `at`, applying fixes as they become possible. */
   passTo(at: number): void {
     this.mend();
     for (let next = this.next(); next < at; next = this.next()) {
@@ -36,7 +39,7 @@ class Mender {
     this.mend();
   }
 
-  /** The next instant at which there may be something to do. */
+  /** Returns the next time at which to attempt a fix. */
   private next(): number {
     const { now } = this.stage.world();
     const soon = this.stage.nextEventAt() ?? Number.POSITIVE_INFINITY;
@@ -66,7 +69,10 @@ class Mender {
   }
 }
 
-/** Gives the commands of a run after its instant again, up to another, and mends weaknesses on the way. What is refused now is left out. */
+/**
+ * Replays the log entries after the target's current time up to `until`, while fixing the given weaknesses.
+ * Commands that are now rejected are skipped.
+ */
 export function liveAgain(
   stage: Again,
   log: readonly Envelope<Command>[],
@@ -83,13 +89,13 @@ export function liveAgain(
   mender.passTo(until);
 }
 
-/** Faults as they struck in a run. */
+/** Returns the time and target of each fault that occurred. */
 const strikesOf = ({ events }: World): readonly Strike[] =>
   events.flatMap(({ type, at, data }) =>
     type === 'fault.struck' ? [{ fault: data.fault, at, hit: data.hit }] : [],
   );
 
-/** An injected fault hits what it hit in the run, whoever owns the mail now. */
+/** Pins an injected fault to its original target, even if a different node now hosts the EVS. */
 function pinned({ events }: World, envelope: Envelope<Command>): Envelope<Command> {
   const { command, at } = envelope;
   if (command.type !== 'injectFault') return envelope;
@@ -100,18 +106,18 @@ function pinned({ events }: World, envelope: Envelope<Command>): Envelope<Comman
   return { ...envelope, command: { ...command, target: sameTarget(command.target, strike.data.hit) } };
 }
 
-/** The first instant at which one of them had arisen. */
+/** Returns the time at which the earliest of these weaknesses arose. */
 export const firstOf = (mended: readonly StoodWeakness[]): number =>
   Math.min(...mended.map(({ since }) => since));
 
 /**
- * The end of the run as it would have been with these weaknesses mended when they arose: the same faults strike the same parts at the
- * same instants, and the trainee gives the same commands.
+ * Returns the final world as it would have been if these weaknesses had been fixed when they arose. The
+ * trainee's commands and the faults' targets and times are unchanged.
  */
 export function playMended(session: Session, mended: readonly StoodWeakness[]): World {
   const end = session.frame().world;
   const start = session.worldAt(ms(firstOf(mended)));
-  // Nobody wins before the failure has struck: the run lasts as long as it did.
+  // Remove the objectives so that the replay cannot end before the original run did.
   const goal = { ...start.goal, objectives: [], outcome: 'running', endedAt: null } as const;
   const stage = bareStage(pinFaults({ ...start, goal }, strikesOf(end)));
   liveAgain(

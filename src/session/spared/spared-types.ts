@@ -1,29 +1,37 @@
 import type { Weakness } from '#domain';
 
-/** A weakness that stood when an outage began. */
+/** A weakness that was present when an outage began. */
 export interface StoodWeakness extends Weakness {
-  /** Simulated ms since when it had stood without a break; the run's start when it was there before. */
+  /**
+   * The simulated time since which it had been continuously present, or the start of the run if it was
+   * present initially.
+   */
   readonly since: number;
-  /** When what took the mail away began: the first outage that met it. */
+  /** The time of the root cause of the first outage during which this weakness was present. */
   readonly outage: number;
 }
 
-/** What mending a weakness would have saved, in the whole run. */
+/** The whole run's downtime with and without a fix. */
 interface Saving {
-  /** User-minutes that were lost. */
+  /** The actual downtime. */
   readonly lostUserMinutes: number;
-  /** User-minutes that would have been lost without it. */
+  /** The downtime without the weakness, in user-minutes. */
   readonly without: number;
 }
 
-/** One weakness, mended by itself. */
+/** The effect of fixing a single weakness. */
 export interface Spared extends StoodWeakness, Saving {}
 
-/** All of them, mended together; `parts`: those that it takes, since each alone is not always enough. */
+/**
+ * The effect of fixing all weaknesses. `parts` lists the fixes that are needed to achieve it, because some
+ * only help in combination.
+ */
 export interface SparedByAll extends Omit<StoodWeakness, 'weakness'>, Saving {
   readonly weakness: 'all';
   readonly parts: readonly StoodWeakness[];
 }
 
-/** The largest saving first, all together last; empty when nothing would have saved anything. */
+/**
+ * Sorted by downtime saved, largest first, with the combined result last. Empty if no fix would have helped.
+ */
 export type SparedList = readonly (Spared | SparedByAll)[];

@@ -17,7 +17,10 @@ import type { StoodWeakness } from './spared-types.ts';
 
 const keyOf = ({ weakness, subject }: Weakness): string => `${weakness} ${subject}`;
 
-/** When what took the mail away began: the fault that struck, the command, or the outage itself. */
+/**
+ * Returns the time of the fault or command that caused an outage, falling back to the time of the outage
+ * itself.
+ */
 function beganAt(event: DomainEvent, session: Session): number {
   const { cause } = event;
   if (cause.kind === 'fault') {
@@ -30,7 +33,7 @@ function beganAt(event: DomainEvent, session: Session): number {
   return event.at;
 }
 
-/** Follows a run and keeps what stood weak on the eve of each outage. */
+/** Observes a replay and records the weaknesses present just before each outage. */
 class Watch {
   readonly found = new Map<string, StoodWeakness>();
   private standing: readonly Omit<StoodWeakness, 'outage'>[] = [];
@@ -53,7 +56,10 @@ class Watch {
   }
 }
 
-/** Weaknesses that stood when what took people's mail away began, in the order in which they arose; of all outages, or of one kind. */
+/**
+ * Returns the weaknesses that were present when outages were triggered, oldest first. `causeKind` restricts
+ * the search to outages with that kind of cause.
+ */
 export function stoodBeforeOutages(session: Session, by?: Cause['kind']): readonly StoodWeakness[] {
   const end = session.frame().world;
   const outages = end.events.filter(
@@ -80,7 +86,7 @@ export function stoodBeforeOutages(session: Session, by?: Cause['kind']): readon
   return costliest([...watch.found.values()], end).toSorted((a, b) => a.since - b.since);
 }
 
-/** Each weakness costs runs to be played: of a long run's many only those before the longest outages are looked into. */
+/** Each weakness requires extra replays, so only those that preceded the costliest outages are analyzed. */
 const MOST_LOOKED_INTO = 16;
 
 function costliest(all: readonly StoodWeakness[], { ledger }: World): readonly StoodWeakness[] {

@@ -3,10 +3,13 @@ import type { Session } from '../session-types.ts';
 import { firstOf, liveAgain } from './play-mended.ts';
 import type { StoodWeakness } from './spared-types.ts';
 
-/** How long before the failure one takes over. */
+/** How long before the failure the trainee takes control. */
 const LEAD_MS = 60_000;
 
-/** The run up to shortly before the failure, with these weaknesses mended when they arose: somebody can go on from there and see. */
+/**
+ * Forks the session shortly before the failure with these weaknesses fixed, so the trainee can see the
+ * difference.
+ */
 export function tryMended(session: Session, mended: readonly StoodWeakness[]): Session {
   const since = firstOf(mended);
   const outage = Math.min(...mended.map((one) => one.outage));
