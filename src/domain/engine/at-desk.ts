@@ -1,7 +1,9 @@
 import { sameName } from '../core/tables.ts';
 import type { Command } from './command-specs.ts';
 
-/** Whether the rights of whoever gives the command decide on it, and it does not say itself where that is. */
+/**
+ * Whether the command depends on the logged-on user's permissions but does not identify that user's computer.
+ */
 function asksWho(command: Command, node: string): boolean {
   switch (command.type) {
     case 'createCluster':
@@ -25,7 +27,10 @@ function asksWho(command: Command, node: string): boolean {
   }
 }
 
-/** The command as given at this computer's screen or prompt: it counts what the user there may do (E-35, L-47). */
+/**
+ * Records the computer that issues a command, so that the permissions of its logged-on user apply (E-35,
+ * L-47).
+ */
 export function atDesk(command: Command, node: string): Command {
   if ('from' in command || !asksWho(command, node)) return command;
   return { ...command, from: node } as Command;

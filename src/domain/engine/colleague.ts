@@ -4,13 +4,13 @@ import type { Tx } from '../core/tx.ts';
 import { type Command, specOf } from './command-specs.ts';
 import { queryCommand } from './query-command.ts';
 
-/** The moment of a colleague has come. */
+/** A queued event that runs a colleague's scripted command. */
 interface Act extends QueuedEvent {
   readonly id: FaultId;
   readonly command: Command;
 }
 
-/** A colleague gives a command like anybody else. When it is refused, nothing happens. */
+/** Runs a colleague's command with the usual validation. A rejected command is ignored. */
 export function colleagueActs(tx: Tx, event: QueuedEvent): void {
   const { id, command } = event as Act;
   if (!queryCommand(tx.world, command).ok) return;

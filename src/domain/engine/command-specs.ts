@@ -142,7 +142,7 @@ import { placeDevice } from './commands/place-device.ts';
 import { removeCard } from './commands/remove-card.ts';
 import { removeDevice } from './commands/remove-device.ts';
 
-/** All commands of the engine, in the order in which a trainee first meets them. */
+/** All engine commands, in the order in which a trainee first encounters them. */
 export const commandSpecs = {
   connectCable,
   disconnectCable,
@@ -287,30 +287,29 @@ export const commandSpecs = {
 
 type CommandSpecs = typeof commandSpecs;
 
-/** The name of a command. */
 export type CommandType = keyof CommandSpecs;
 
-/** The command of one type. */
+/** The command object for a given command type. */
 export type CommandOf<T extends CommandType> = T extends CommandType
   ? Parameters<CommandSpecs[T]['execute']>[1]
   : never;
 
-/** Any command: what trainees, scripts and replays hand to the session. */
+/** Any command that a trainee, script or replay can submit to a session. */
 export type Command = CommandOf<CommandType>;
 
-// The small zod speaks no language by itself; a refused command has to say what was wrong.
+// Zod Mini loads no locale by default. Without one, validation errors do not say what is wrong.
 z.config(english());
 
-/** The spec of a command whose type is known only at run time. */
+/** Returns the spec for a command type that is known only at run time. */
 export function specOf(type: CommandType): CommandSpec<never> {
   const spec = commandSpecs[type];
-  invariant(spec !== undefined, `no command ${type}`);
+  invariant(spec !== undefined, `unknown command ${type}`);
   return spec as unknown as CommandSpec<never>;
 }
 
 const schemas = new Map<CommandType, ReturnType<CommandSpec<never>['schema']>>();
 
-/** The schema of a command. Kept, since a replay reads thousands of commands. */
+/** Returns a command's schema. Schemas are cached because a replay parses thousands of commands. */
 function schemaOf(type: CommandType): ReturnType<CommandSpec<never>['schema']> {
   const known = schemas.get(type);
   if (known !== undefined) return known;
@@ -319,18 +318,20 @@ function schemaOf(type: CommandType): ReturnType<CommandSpec<never>['schema']> {
   return made;
 }
 
-/** Whether this actor may give commands of this type. */
+/** Whether the actor is allowed to issue commands of this type. */
 export function mayGive(actor: Actor, type: CommandType): boolean {
   const { by } = specOf(type);
   return by === undefined || by.some((one) => one === actor);
 }
 
-/** Why a value is no command: the place in it, what is wrong, and what was meant. */
+/** Describes why a value could not be parsed as a command. */
 export interface CommandError {
-  /** Dotted path, for example `parameters.address`; empty for the whole. */
+  /**
+   * The dotted path of the invalid field, such as `parameters.address`. Empty if the whole value is invalid.
+   */
   readonly path: string;
   readonly message: string;
-  /** The nearest known word, or what would be right; empty when nothing is near. */
+  /** A suggested correction, such as the closest known name. Empty if there is no close match. */
   readonly expected: string;
 }
 
@@ -347,17 +348,17 @@ function explain(type: CommandType, issue: z.core.$ZodIssue): CommandError {
   };
 }
 
-/** More of an unknown type is neither compared nor repeated. */
+/** An unknown command type is truncated to this length before it is matched or quoted in an error. */
 const longestType = 80;
 
-/** Reads a value from a level, a save or a script as a command. */
+/** Parses and validates a command from a level, save or script. */
 export function parseCommand(value: unknown): Result<Command, CommandError> {
   if (typeof value !== 'object' || value === null || !('type' in value))
-    return err({ path: 'type', message: 'a command has a type', expected: '' });
+    return err({ path: 'type', message: 'a command must have a type', expected: '' });
   const { type, ...fields } = value as { type: unknown };
   const known = Object.keys(commandSpecs);
   if (typeof type !== 'string')
-    return err({ path: 'type', message: 'the type of a command is a word', expected: '' });
+    return err({ path: 'type', message: 'the command type must be a string', expected: '' });
   if (!known.includes(type)) {
     const named = type.slice(0, longestType);
     return err({

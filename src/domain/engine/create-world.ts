@@ -78,7 +78,10 @@ function addRest(tx: Tx, setup: WorldSetup): void {
     });
 }
 
-/** The room at an instant: hardware in its racks, machines as the level left them, nothing built; nobody has a goal yet and nothing is planned. */
+/**
+ * Creates a world at time `at` with the level's hardware and computers, but no cluster, objectives or planned
+ * faults.
+ */
 export function bareWorld(setup: WorldSetup, seed: number, at: SimTime): World {
   const tx = new Tx(emptyWorld(setup, seed, at), { kind: 'start' });
   for (const device of setup.devices) addDevice(tx, device);
@@ -89,7 +92,7 @@ export function bareWorld(setup: WorldSetup, seed: number, at: SimTime): World {
   return drainUntil(tx.world, tx.world.now);
 }
 
-/** From here on it counts: objectives, planned faults, the deadline and an account with nothing in it. */
+/** Starts the scored run: sets the objectives, planned faults and deadline, and clears the ledger. */
 export function beginRun(world: World, setup: WorldSetup): World {
   const tx = new Tx(world, { kind: 'start' });
   const objectives = setup.objectives.map((objective) => ({ ...objective, metAt: null }));
@@ -99,13 +102,14 @@ export function beginRun(world: World, setup: WorldSetup): World {
   for (const fault of setup.faults)
     tx.put('fault', fault.id, { ...fault, state: 'waiting', strikesAt: null, hit: null });
   tx.schedule('goal', { type: 'DEADLINE' }, setup.deadlineMs);
-  // The account and the objectives know nothing yet of what is there: all of it is looked at.
+  // Force a settle pass, because the new ledger and objectives have not yet been evaluated against this
+  // world.
   tx.touched = true;
   settle(tx);
   return drainUntil(tx.world, tx.world.now);
 }
 
-/** The world at instant 0 of a level that begins with nothing built. */
+/** Creates the world at time 0 for a level that has no setup steps. */
 export function createWorld(setup: WorldSetup, seed: number): World {
   return beginRun(bareWorld(setup, seed, ms(0)), setup);
 }

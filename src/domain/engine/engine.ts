@@ -16,13 +16,18 @@ import { handlers } from './handlers.ts';
 import { machineSpecOf } from './machine-specs.ts';
 import { queryCommand } from './query-command.ts';
 
-/** Version of the rules. A change of any rule raises it, and older saves go on through a step in `migrations.ts`. */
+/**
+ * The version of the simulation rules. When a rule changes, increment it and add a migration for older saves
+ * to `migrations.ts`.
+ */
 export const simVersion = 10;
 
-/** More deliveries at one instant than this are a loop. */
+/** Delivering more events than this at one timestamp is treated as an infinite loop. */
 const maxDeliveriesAtOnce = 10_000;
 
-/** Recomputes what follows from a change: links and power, what the cluster notices, the account, the objectives. */
+/**
+ * Recomputes derived state after a change, including links, power, cluster state, the ledger and objectives.
+ */
 export function settle(tx: Tx): void {
   if (!tx.touched) return;
   settleHardware(tx);
@@ -46,12 +51,15 @@ function deliver(world: World, item: QueueItem, own: OwnTables): World {
   return tx.world;
 }
 
-/** The instant of the next delivery, or null. */
+/** Returns the time of the next queued event, or null if there is none or the run has ended. */
 export function nextEventAt(world: World): SimTime | null {
   return world.goal.outcome === 'running' ? (world.queue[0]?.at ?? null) : null;
 }
 
-/** The world at `until`, everything due by then delivered in order. A run that has ended stands still. `own`: see `OwnTables`. */
+/**
+ * Advances the world to `until`, delivering all due events in order. Time stops when the run ends. `own`
+ * tracks the tables that can be updated in place.
+ */
 export function drainUntil(world: World, until: SimTime, own = new OwnTables()): World {
   let next = world;
   let instant = world.now;
@@ -62,7 +70,7 @@ export function drainUntil(world: World, until: SimTime, own = new OwnTables()):
     instant = item.at;
     invariant(
       count <= maxDeliveriesAtOnce,
-      `over ${maxDeliveriesAtOnce} deliveries at ${instant} ms, last to ${item.to}`,
+      `more than ${maxDeliveriesAtOnce} deliveries at ${instant} ms; the last was to ${item.to}`,
     );
     next = deliver(next, item, own);
   }
@@ -70,7 +78,7 @@ export function drainUntil(world: World, until: SimTime, own = new OwnTables()):
   return { ...next, now: until };
 }
 
-/** Carries out a logged command at its instant, or notes why not. The world must stand at the envelope's instant. */
+/** Executes a logged command or records its rejection. `world.now` must equal the envelope's timestamp. */
 export function executeCommand(
   world: World,
   envelope: Envelope<Command>,
@@ -78,7 +86,7 @@ export function executeCommand(
 ): { readonly world: World; readonly verdict: Verdict } {
   invariant(
     world.now === envelope.at,
-    `command ${envelope.seq} is for ${envelope.at} ms, the world stands at ${world.now} ms`,
+    `command ${envelope.seq} is for ${envelope.at} ms, but the current time is ${world.now} ms`,
   );
   const { command, seq, actor } = envelope;
   const verdict = queryCommand(world, command);

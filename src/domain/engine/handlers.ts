@@ -40,7 +40,7 @@ import { colleagueActs } from './colleague.ts';
 
 type Handler = (tx: Tx, event: QueuedEvent) => void;
 
-/** What each kind of long work does at its end; the code is why it failed. */
+/** The completion handler for each job kind. A handler returns null on success, or a failure code. */
 const finishers: { readonly [K in JobKind]: (tx: Tx, job: JobOf<K>) => string | null } = {
   formatVolume: finishFormatVolume,
   createCluster: finishCreateCluster,
@@ -61,7 +61,10 @@ const finishers: { readonly [K in JobKind]: (tx: Tx, job: JobOf<K>) => string | 
   moveReplicas: finishMoveReplicas,
 };
 
-/** Work whose computer went away in the meantime has failed and leaves nothing behind. Windows Setup needs no Windows; a loss of power ends its job. */
+/**
+ * Completes a job. If its computer has stopped, the job fails without running its completion handler. Windows
+ * Setup does not need a running Windows, although a power loss ends its job.
+ */
 function finishJob(tx: Tx, id: JobId): void {
   const job = tx.get('job', id);
   const node = tx.get('node', job.node);
@@ -73,7 +76,10 @@ function finishJob(tx: Tx, id: JobId): void {
   else tx.emit('job.failed', id, { ...data, reason: problem }, 'error');
 }
 
-/** The owner of the device stops at once (Q-20); without a majority every member does (Q-36). */
+/**
+ * Terminates the Cluster service on the quorum owner (Q-20), or on every member of a majority node set that
+ * has lost its majority (Q-36).
+ */
 function loseQuorum(tx: Tx, owner: NodeId): void {
   const mns = quorumKind(tx.world) === 'mns';
   if (!mns) tx.emit('quorum.lost', owner, { node: tx.get('node', owner).name }, 'error');
@@ -98,7 +104,7 @@ const onFault: Readonly<Record<string, Handler>> = {
   VISIT: endVisit,
 };
 
-/** Receivers of queued events that are not charts. */
+/** Handlers for queued events that are not addressed to a statechart, keyed by recipient. */
 export const handlers: Readonly<Record<string, Handler>> = {
   jobs: (tx, event) => (event.type === 'MAILBOX' ? nextMailbox : finishJob)(tx, event.job as JobId),
   cluster: onCluster,
@@ -110,7 +116,7 @@ export const handlers: Readonly<Record<string, Handler>> = {
   nlb: onNlb,
   goexchange: onGoExchange,
   goal: (tx, event) => {
-    invariant(event.type === 'DEADLINE', `goal got ${event.type}`);
+    invariant(event.type === 'DEADLINE', `unexpected goal event ${event.type}`);
     reachDeadline(tx);
   },
 };

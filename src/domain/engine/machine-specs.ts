@@ -8,7 +8,7 @@ import { resourceSpec } from '../cluster/resources/resource-actions.ts';
 import type { MachineSpec } from '../core/machine-spec.ts';
 import { computerSpec, linkSpec, powerSpec } from '../windows/computer-actions.ts';
 
-/** All machines by their id. */
+/** All state machine specs, keyed by machine ID. */
 export const machineSpecs: Readonly<Record<string, MachineSpec>> = {
   clusterService: clusterServiceSpec,
   computer: computerSpec,
@@ -24,6 +24,6 @@ export const machineSpecs: Readonly<Record<string, MachineSpec>> = {
 /** Returns the spec of the machine with this ID. */
 export function machineSpecOf(machine: string): MachineSpec {
   const spec = machineSpecs[machine];
-  invariant(spec !== undefined, `no machine ${machine}`);
+  invariant(spec !== undefined, `unknown state machine ${machine}`);
   return spec;
 }

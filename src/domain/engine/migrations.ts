@@ -1,20 +1,20 @@
 import type { World } from '../core/world.ts';
 import { simVersion } from './engine.ts';
 
-/** A world as older rules left it: plain JSON of which only the steps below know the fields. */
+/** A world saved under older rules, as plain JSON. Only the migrations in this file interpret its fields. */
 export type OldWorld = Readonly<Record<string, unknown>>;
 
-/** Turns the world of one version of the rules into one of the next. */
+/** Upgrades a world from one rules version to the next. */
 export type Migration = (world: OldWorld) => OldWorld;
 
-/** The rules to which worlds are brought, and the way there. */
+/** A target rules version and the migrations that lead to it. */
 export interface Rules {
   readonly version: number;
-  /** By the version that each step leaves. A released step is never changed, only followed by others. */
+  /** Keyed by source version. Never change a released migration; add a new one instead. */
   readonly migrations: Readonly<Record<number, Migration>>;
 }
 
-/** What the steps below read of old worlds. */
+/** The fields of a version 9 world that its migration reads. */
 interface World9 {
   readonly directory: object;
   readonly entities: { readonly resource: Readonly<Record<string, Resource9>> };
@@ -30,7 +30,10 @@ interface Resource9 {
   readonly parameters: { readonly networkName?: string; readonly requireKerberos?: boolean };
 }
 
-/** Rules 10 know the computer objects of Network Names (O-1): those with Kerberos that were online have one. */
+/**
+ * Version 10 tracks computer objects for Network Name resources (O-1). Creates one for each Kerberos-enabled
+ * name that has been online.
+ */
 function to10(old: OldWorld): OldWorld {
   const { directory, entities, events } = old as unknown as World9;
   const started = new Set(
@@ -46,10 +49,10 @@ function to10(old: OldWorld): OldWorld {
   return computerObjects.length === 0 ? old : { ...old, directory: { ...directory, computerObjects } };
 }
 
-/** The rules of this build. */
+/** The rules version and migrations of this build. */
 export const currentRules: Rules = { version: simVersion, migrations: { 9: to10 } };
 
-/** The world of older rules (`from`) under newer ones, or null where a step of the way is missing. */
+/** Migrates a world from version `from` to `rules.version`. Returns null if a migration is missing. */
 export function migrateWorld(world: OldWorld, from: number, rules: Rules = currentRules): World | null {
   let migrated = world;
   for (let version = from; version !== rules.version; version += 1) {

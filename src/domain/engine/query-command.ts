@@ -2,7 +2,7 @@ import { refused, type Verdict } from '../core/reasons.ts';
 import type { World } from '../core/world.ts';
 import { type Command, specOf } from './command-specs.ts';
 
-/** What a command would do at this instant, or why it may not. */
+/** Validates a command without executing it. Returns its warnings, or the reason it would be rejected. */
 export function queryCommand(world: World, command: Command): Verdict {
   if (world.goal.outcome !== 'running') return refused('run.ended');
   const { writesDatabase = false, query } = specOf(command.type);

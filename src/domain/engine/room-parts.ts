@@ -10,7 +10,10 @@ import { dropConnection, splitTeam } from '../windows/team-building.ts';
 import { teamWith } from '../windows/teams.ts';
 import { machineSpecOf } from './machine-specs.ts';
 
-/** A socket more on a device that is there already, with its connection where Windows finds a network adapter in it. */
+/**
+ * Adds a card's port to an existing device. An Ethernet port on a computer also gets a Windows network
+ * connection.
+ */
 export function addPortOfCard(tx: Tx, device: DeviceId, port: PartPort): PortId {
   const id = addPort(tx, device, port);
   tx.patch('device', device, { ports: [...tx.get('device', device).ports, id] });
@@ -22,7 +25,7 @@ export function addPortOfCard(tx: Tx, device: DeviceId, port: PartPort): PortId 
   return id;
 }
 
-/** Begins the charts of everything in the room that has none yet. */
+/** Starts the statecharts of all hardware and nodes that do not have one yet. */
 export function beginNewCharts(tx: Tx): void {
   for (const { id, machineName, input } of hardwareCharts(tx.world))
     if (tx.world.charts[id] === undefined) beginChart(tx, id, machineSpecOf(machineName), input);
@@ -31,7 +34,7 @@ export function beginNewCharts(tx: Tx): void {
       beginChart(tx, `clussvc:${id}`, machineSpecOf('clusterService'));
 }
 
-/** Takes a socket away for good, with the connection that Windows had on it. */
+/** Deletes a port and its Windows network connection. */
 export function dropPort(tx: Tx, port: PortId): void {
   const team = teamWith(tx.world, port);
   if (team !== undefined) splitTeam(tx, team.id);
@@ -40,7 +43,9 @@ export function dropPort(tx: Tx, port: PortId): void {
   tx.remove('port', port);
 }
 
-/** Takes a device out of the room, with its computer, its disks and all that they had. Nothing is plugged into it. */
+/**
+ * Deletes a device with its ports, disks, computer and related state. The device must already be uncabled.
+ */
 export function dropDevice(tx: Tx, id: DeviceId): void {
   for (const port of tx.get('device', id).ports) dropPort(tx, port);
   for (const disk of rows(tx.world, 'disk').filter(({ array }) => array === id)) tx.remove('disk', disk.id);

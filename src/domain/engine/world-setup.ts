@@ -9,47 +9,50 @@ import type { ColleagueDeed, Objective, PlannedFault } from '../run/goal.ts';
 import type { ComputerSetup } from '../windows/fresh-windows.ts';
 import type { Account, Directory, ServicePack, WindowsEdition } from '../windows/world.ts';
 
-/** A disk of an array. */
+/** The initial configuration of a disk in a storage array. */
 export interface DiskSetup {
   readonly array: string;
   readonly number: number;
   readonly sizeMb: number;
-  /** It has been initialised elsewhere and made a dynamic disk (L-31). */
+  /** Whether the disk is already initialized as a dynamic disk (L-31). */
   readonly dynamic?: boolean;
-  /** It has been initialised elsewhere with a GPT (L-33). */
+  /** Whether the disk is already initialized with a GUID partition table (L-33). */
   readonly gpt?: boolean;
 }
 
-/** Everything a level gives the engine. The levels folder compiles YAML into it. */
+/** A level's input to the engine. `src/levels` compiles it from YAML. */
 export interface WorldSetup {
   readonly levelId: string;
-  /** Instant 0, in ms since midnight of the Monday before it. */
+  /** The clock time at simulation time 0, in ms since 00:00 on the preceding Monday. */
   readonly startsAtMs: number;
   readonly timing: TimingProfile;
   readonly devices: readonly DeviceSetup[];
-  /** Parts that the trainee may choose; absent = the room stays as it is. */
+  /** The parts that the trainee can install. If absent, hardware cannot be added or removed. */
   readonly shelf?: Shelf;
   readonly cables: readonly { readonly cableKind: CableKind; readonly from: string; readonly to: string }[];
   readonly disks: readonly DiskSetup[];
   readonly computers: readonly ComputerSetup[];
   readonly directory: Directory;
-  /** CDs of Windows that lie in the room; without any nothing can be installed. */
+  /** The available Windows CDs. Windows cannot be installed without one. */
   readonly windowsCds?: readonly WindowsEdition[];
-  /** CDs with service packs of Windows that lie in the room. */
+  /** The available Windows service pack CDs. */
   readonly servicePacks?: readonly ServicePack[];
-  /** Licences of GOexchange that the house has; absent = as many as it wants. */
+  /** The GOexchange licenses that the company owns. If absent, licenses are unlimited. */
   readonly boughtLicences?: BoughtLicences;
   readonly accounts: readonly Omit<Account, 'id'>[];
   readonly mailUsers: number;
-  /** EVSs whose mailboxes are known beforehand, by name; the first of all others gets `mailUsers`. */
+  /**
+   * Predefined mailboxes, keyed by EVS name. The first EVS that is not listed here gets `mailUsers`
+   * mailboxes.
+   */
   readonly mailboxes?: Readonly<Record<string, Mailboxes>>;
-  /** How the users get at their mail; all with Outlook where it is absent. */
+  /** The mix of mail clients. If absent, everyone uses Outlook. */
   readonly clients?: ClientShares;
   /** Names of the front-end servers (B-29). */
   readonly frontEnds?: readonly string[];
   readonly objectives: readonly Omit<Objective, 'metAt'>[];
   readonly deadlineMs: number;
   readonly faults: readonly Omit<PlannedFault, 'state' | 'strikesAt' | 'hit'>[];
-  /** What others do while the trainee is there; absent where nobody does. */
+  /** Scripted actions that colleagues perform during the run, if any. */
   readonly colleagues?: readonly ColleagueDeed[];
 }

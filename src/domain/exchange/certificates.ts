@@ -5,7 +5,10 @@ import type { ComputerNode } from '../windows/world.ts';
 import { protocolSettings } from './exchange-servers.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
-/** Nodes that may run a server whose browsers must come by SSL, and have no certificate: there nobody reads mail with a browser (E-75). */
+/**
+ * Lists the possible owners of an EVS that have no web server certificate. If SSL is required, Outlook Web
+ * Access fails on these nodes (E-75).
+ */
 export function nodesWithoutCertificate(
   world: World,
   { group }: ExchangeVirtualServer,
@@ -16,7 +19,10 @@ export function nodesWithoutCertificate(
   return rows(world, 'node').filter((node) => owners.includes(node.id) && node.webCertificate !== true);
 }
 
-/** Whether browsers get an answer as far as SSL is concerned: the node that runs the server has a certificate, and nobody is in between who speaks without (E-75). */
+/**
+ * Whether the SSL setting allows browser access. If SSL is required, the owner node needs a certificate and
+ * there must be no front-end servers, because they forward plain HTTP (E-75).
+ */
 export function securelyAnswers(world: World, evs: ExchangeVirtualServer): boolean {
   if (protocolSettings(evs, 'http').requireSsl !== true) return true;
   const owner = world.entities.group[evs.group]?.owner;

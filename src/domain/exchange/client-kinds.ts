@@ -1,7 +1,7 @@
 import type { ResourceTypeName } from '../cluster/world.ts';
 import type { ClientKind } from './client-shares.ts';
 
-/** Kinds of client, in the order in which they are told. */
+/** The mail client kinds, in display order. */
 export const clientKinds = [
   'outlook',
   'outlookCached',
@@ -10,7 +10,10 @@ export const clientKinds = [
   'imap4',
 ] as const satisfies readonly ClientKind[];
 
-/** The protocol instance that a client speaks to; Outlook speaks to the store itself (E-16 to E-19, E-44). */
+/**
+ * The protocol resource that each client needs. Null for Outlook, which connects directly to the store (E-16
+ * to E-19, E-44).
+ */
 export const instanceOfClient: Readonly<Record<ClientKind, ResourceTypeName | null>> = {
   outlook: null,
   outlookCached: null,
@@ -19,10 +22,13 @@ export const instanceOfClient: Readonly<Record<ClientKind, ResourceTypeName | nu
   imap4: 'Microsoft Exchange IMAP4 Server Instance',
 };
 
-/** The instance through which mail comes in from outside (E-16). */
+/** The protocol resource that receives inbound mail (E-16). */
 export const instanceOfSenders: ResourceTypeName = 'Microsoft Exchange SMTP Server Instance';
 
-/** What a minute without the server counts for such a user, in per cent [SIM]: who works on a copy reads and writes on, only new mail waits. */
+/**
+ * The downtime weight of each client kind, in percent [SIM]. Users in Cached Exchange Mode count less because
+ * they can keep working and only new mail is delayed.
+ */
 export const impactOfClient: Readonly<Record<ClientKind, number>> = {
   outlook: 100,
   outlookCached: 25,
@@ -31,5 +37,5 @@ export const impactOfClient: Readonly<Record<ClientKind, number>> = {
   imap4: 100,
 };
 
-/** What a minute counts in which mail from outside waits at its senders, in per cent [SIM]. */
+/** The downtime weight, in percent, of a user whose inbound mail is delayed [SIM]. */
 export const impactOfWaitingMail = 10;

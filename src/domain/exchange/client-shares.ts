@@ -1,5 +1,10 @@
-/** How a user gets at the mailbox. `outlook` works on the server, `outlookCached` on a copy on the user's own disk (F-52). */
+/**
+ * A type of mail client. `outlook` works online, and `outlookCached` works on a local copy of the mailbox
+ * (F-52).
+ */
 export type ClientKind = 'outlook' | 'outlookCached' | 'owa' | 'pop3' | 'imap4';
 
-/** How the users of every EVS are shared out among the ways to their mail, in parts: 3 and 1 are three quarters and one. */
+/**
+ * The relative share of each client kind among the users of every EVS. For example, 3 and 1 mean 75% and 25%.
+ */
 export type ClientShares = Readonly<Partial<Record<ClientKind, number>>>;

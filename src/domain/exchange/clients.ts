@@ -16,15 +16,15 @@ import type { ClientKind, ClientShares } from './client-shares.ts';
 import { mailWaitsForDirectory } from './directory-absence.ts';
 import { mailState } from './mail-state.ts';
 
-/** The users of an EVS that get at their mail one way. */
+/** User counts for one client kind on an EVS. */
 export interface ClientUsers {
   readonly client: ClientKind;
   readonly users: number;
-  /** Those who cannot reach their mailboxes now. */
+  /** The number of these users who currently cannot access their mailboxes. */
   readonly without: number;
 }
 
-/** Shares users out, whole people; the largest share takes what rounding leaves. */
+/** Splits `users` into whole numbers per client kind. The largest share gets the rounding remainder. */
 export function usersByClient(
   shares: ClientShares,
   users: number,
@@ -38,7 +38,7 @@ export function usersByClient(
   return split.map(([kind, count], index) => [kind, index === taker ? count + rest : count] as const);
 }
 
-/** Whether a protocol of an EVS answers: its group has the instance, online and not hung (E-44). */
+/** Whether the EVS has a protocol resource of this type that is online and not hung (E-44). */
 function answers(world: World, evs: EvsId, type: ResourceTypeName): boolean {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
@@ -51,15 +51,16 @@ function answers(world: World, evs: EvsId, type: ResourceTypeName): boolean {
   );
 }
 
-/** Whether a browser is let in (E-75); other clients are not asked. */
+/** Whether the SSL setting allows this client to connect (E-75). It affects only Outlook Web Access. */
 function isLetIn(world: World, evs: EvsId, client: ClientKind): boolean {
   const row = world.entities.evs[evs];
   return client !== 'owa' || row === undefined || securelyAnswers(world, row);
 }
 
 /**
- * The users of an EVS by how they get at their mail, and who of them cannot. `missing` is how many mailboxes are out of
- * reach whatever the way: all when the EVS is down. Where the level tells nothing of clients all use Outlook.
+ * Returns the total and affected users of an EVS for each client kind. `missing` is the number of mailboxes
+ * that no client can access, which is all of them if the EVS is down. If the level defines no client mix,
+ * everyone uses Outlook.
  */
 export function clientsOf(world: World, evs: EvsId, missing: number): readonly ClientUsers[] {
   const users = world.entities.evs[evs]?.users ?? 0;
@@ -68,24 +69,27 @@ export function clientsOf(world: World, evs: EvsId, missing: number): readonly C
     const isShut = instance !== null && !(answers(world, evs, instance) && isLetIn(world, evs, client));
     const without = isShut ? count : Math.ceil((count * missing) / Math.max(1, users));
     if (client !== 'owa' || world.frontEnds === undefined) return { client, users: count, without };
-    // Those whose connections a front-end server took that is away.
+    // Add the users whose connections are routed to an unavailable front-end server.
     const { lost, of } = lostWebShare(world);
     return { client, users: count, without: without + Math.ceil(((count - without) * lost) / of) };
   });
 }
 
-/** Whether mail from outside has to wait at its senders; where the level tells nothing of clients nobody asks. */
+/** Whether inbound mail is queued at the sending servers. Always false if the level defines no client mix. */
 export function mailWaitsOutside(world: World, evs: EvsId): boolean {
   if (world.clients === undefined) return false;
   return mailState(world, evs) === 'down' || !answers(world, evs, instanceOfSenders);
 }
 
-/** People who cannot reach their mailboxes, whatever their way. */
+/** Sums the users who cannot access their mailboxes across all client kinds. */
 export function usersWithout(clients: readonly ClientUsers[]): number {
   return clients.reduce((sum, { without }) => sum + without, 0);
 }
 
-/** For how many users without mail it counts: those who work on a copy count less, those for whom only new mail waits little. */
+/**
+ * Returns the weighted user count for downtime. Cached-mode users, and users whose mail is only delayed,
+ * count as a fraction of a user.
+ */
 export function countedUsers(world: World, evs: EvsId, clients: readonly ClientUsers[]): number {
   const row = world.entities.evs[evs];
   const isHeld = row !== undefined && mailWaitsForDirectory(row);

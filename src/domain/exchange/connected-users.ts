@@ -4,16 +4,18 @@ import type { World } from '../core/world.ts';
 import { mailState } from './mail-state.ts';
 import { usersAffected } from './service.ts';
 
-/** The mail users of an EVS that this node has. */
+/** The total and connected user counts of an EVS. */
 export interface ConnectedUsers {
   readonly evs: EvsId;
   readonly name: string;
-  /** Those who have their mailboxes open now. */
+  /** The number of users who currently have their mailboxes open. */
   readonly connected: number;
   readonly users: number;
 }
 
-/** The EVSs that a node owns, each with its users. A hung or dead EVS is still in the list, with nobody connected. */
+/**
+ * Returns user counts for each EVS that a node owns. A hung or failed EVS is listed with no connected users.
+ */
 export function connectedHere(world: World, node: NodeId): readonly ConnectedUsers[] {
   return rows(world, 'evs')
     .filter(({ group }) => world.entities.group[group]?.owner === node)

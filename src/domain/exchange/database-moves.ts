@@ -9,7 +9,7 @@ import { patchStorageGroup, patchStore } from './store-building.ts';
 import { databaseMb, letterOfPath, storageGroupNamed } from './stores.ts';
 import type { MessageStore, StorageGroup } from './world.ts';
 
-/** What is to lie where: the files of one database, or logs and system files of a whole storage group. */
+/** The destination of a move: a store's database path, or a storage group's log and system paths. */
 interface NewPaths {
   readonly node: string;
   readonly server: string;
@@ -20,25 +20,25 @@ interface NewPaths {
   readonly systemPath?: string;
 }
 
-/** Ms for copying a database to another place, by its size [SIM]. */
+/** Returns the time in ms to copy a database, based on its size [SIM]. */
 export function databaseMoveMs(world: World, store: MessageStore): number {
   return Math.ceil((databaseMb(store) * world.timing.moveGigabyteMs) / 1024);
 }
 
-/** The warning before files are moved: who has no mail meanwhile. */
+/** Warns how many users will lose mailbox access while these stores are being moved. */
 export function noUsersLoseMail(store: string, stores: readonly MessageStore[]): readonly Reason[] {
   const users = stores.reduce((sum, { mailboxes }) => sum + mailboxes, 0);
   return users === 0 ? [] : [{ reason: 'store.usersLoseMail', params: { store, users } }];
 }
 
-/** Dismounts what is concerned and begins to copy its files; it is mounted again when the files are there. */
+/** Starts a job that copies the files. The affected stores are dismounted until the job ends. */
 export function beginMoveDatabase(tx: Tx, paths: NewPaths, durationMs: number): void {
   const node = nodeNamed(tx.world, paths.node);
   if (node === undefined) return;
   startJob(tx, 'moveDatabase', node.id, durationMs, ['database.dismount', 'database.copy'], { ...paths });
 }
 
-/** Logs that no longer lie on the full drive let the storage group go on (F-19). */
+/** Applies the new paths. Moving the logs off a full drive lets a halted storage group resume (F-19). */
 function withNewLogs(group: StorageGroup, { logPath, systemPath }: NewPaths): StorageGroup {
   const { halted, ...rest } = group;
   const next = { ...rest, logPath: logPath ?? group.logPath, systemPath: systemPath ?? group.systemPath };
@@ -52,7 +52,7 @@ declare module '../windows/world.ts' {
   }
 }
 
-/** The files are where they shall be, or a code tells why not. */
+/** Applies the new paths when the copy ends. Returns null or a failure code. */
 export function finishMoveDatabase(tx: Tx, job: JobOf<'moveDatabase'>): string | null {
   const paths = job.payload;
   const evs = evsNamed(tx.world, paths.server);

@@ -9,15 +9,18 @@ import { mailState } from './mail-state.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
 const minuteMs = 60_000;
-/** Minutes of the absence at which something happens [SIM]. */
+/** Thresholds, in minutes since a domain controller was last reachable [SIM]. */
 const firstQuestion = 1; // O-52
-const askedAgain = 5; // O-53, O-47: and so often it is tried again
+const askedAgain = 5; // O-53, O-47: also the retry interval
 const newChoice = 15; // O-55, O-56
 const ticketsEnd = 600; // O-57
-/** Part of the users that opens a new session in an hour (O-53). */
+/** The fraction of users who start a new session each hour (O-53). */
 const newSessionsAnHour = 0.1;
 
-/** Users of a server that runs who cannot get in, since nobody tells who they are: each new session, at last everybody (O-53, O-57). */
+/**
+ * Counts the users who cannot authenticate without a domain controller. At first only new sessions fail.
+ * After Kerberos tickets expire, all users are affected (O-53, O-57).
+ */
 export function usersNotLetIn({ users, directoryAway: away }: ExchangeVirtualServer): number {
   if (away === undefined) return 0;
   if (away.minutes >= ticketsEnd) return users;
@@ -25,12 +28,12 @@ export function usersNotLetIn({ users, directoryAway: away }: ExchangeVirtualSer
   return Math.min(users, Math.ceil(users * newSessionsAnHour * hours));
 }
 
-/** Whether no new mail finds its mailbox any more: it waits in the queue for a directory lookup (O-54, O-55). */
+/** Whether delivery has stopped because new mail is queued awaiting a directory lookup (O-54, O-55). */
 export function mailWaitsForDirectory({ directoryAway: away }: ExchangeVirtualServer): boolean {
   return away !== undefined && away.minutes >= newChoice;
 }
 
-/** Whether Exchange runs for its users on a node that reaches no domain controller. */
+/** Whether the EVS is up on a node that cannot reach a domain controller. */
 function missesDirectory(world: World, { id, group }: ExchangeVirtualServer): boolean {
   const owner = world.entities.group[group]?.owner;
   return owner !== undefined && !reachesDirectory(world, owner) && mailState(world, id) === 'up';
@@ -46,7 +49,9 @@ function forget(tx: Tx, { directoryAway: _away, ...evs }: ExchangeVirtualServer)
   tx.put('evs', evs.id, evs);
 }
 
-/** Whether anything changed on which depends who reaches the directory, or somebody has missed it. */
+/**
+ * Whether the transaction could affect domain controller connectivity, or an outage is already being tracked.
+ */
 function concernsDirectory(tx: Tx): boolean {
   return (
     tx.changed('device', 'port', 'cable', 'node', 'nic') ||
@@ -56,7 +61,10 @@ function concernsDirectory(tx: Tx): boolean {
   );
 }
 
-/** Notes servers whose directory has gone away. Nothing has happened where it is back before anybody asked, or the server is down itself. */
+/**
+ * Starts tracking a directory outage for each EVS that has lost its domain controller. Tracking is canceled
+ * if connectivity returns before the first lookup or the EVS goes down.
+ */
 export function settleDirectory(tx: Tx): void {
   if (!concernsDirectory(tx)) return;
   for (const evs of rows(tx.world, 'evs')) {
@@ -87,7 +95,10 @@ function tell(tx: Tx, evs: ExchangeVirtualServer, minutes: number): void {
   else if (minutes % newChoice === 0) tx.emit('directory.notFound', evs.id, data, 'error');
 }
 
-/** Another minute without a domain controller has passed. One that is back is found when it is tried again (O-58). */
+/**
+ * Advances a directory outage by one minute. A restored domain controller is not detected until the next
+ * retry (O-58).
+ */
 export function anotherMinute(tx: Tx, event: QueuedEvent): void {
   const evs = tx.find('evs', event.evs as EvsId);
   if (evs?.directoryAway === undefined) return;

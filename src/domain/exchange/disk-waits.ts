@@ -8,7 +8,7 @@ import type { Device } from '../hardware/world.ts';
 import { iscsiPathCount } from '../windows/iscsi.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
-/** The Fibre Channel hubs whose loop is being initialised (T-16). */
+/** Returns the Fibre Channel hubs whose loop is initializing (T-16). */
 const silentHubs = keptWith(
   (table: object): ReadonlySet<DeviceId> =>
     new Set(
@@ -18,7 +18,7 @@ const silentHubs = keptWith(
     ),
 );
 
-/** Whether nothing that a node writes to an array gets there right now, although a way leads to it: its loop is being initialised. */
+/** Whether I/O from a node to an array is stalled because every path uses a loop that is initializing. */
 function waitsForLoop(world: World, node: NodeId, array: DeviceId): boolean {
   const silent = silentHubs(world.entities.device);
   const server = world.entities.device[world.entities.node[node]?.device ?? array];
@@ -29,7 +29,7 @@ function waitsForLoop(world: World, node: NodeId, array: DeviceId): boolean {
   return leads(reach) && !leads(free);
 }
 
-/** Whether a virtual server waits for a disk of its own, because a loop is being initialised (T-16). */
+/** Whether a loop initialization is stalling I/O to any of the EVS's disks (T-16). */
 export function disksWait(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
   if (group === undefined || silentHubs(world.entities.device).size === 0) return false;

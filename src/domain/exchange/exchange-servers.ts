@@ -7,10 +7,10 @@ import type { World } from '../core/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import type { ExchangeVirtualServer, MailProtocol, ProtocolSettings } from './world.ts';
 
-/** Protocols in the order of the tree. */
+/** The protocols, in the order of the Exchange System Manager tree. */
 export const mailProtocols = ['http', 'imap4', 'pop3', 'smtp'] as const satisfies readonly MailProtocol[];
 
-/** The type of the resource that runs a protocol's virtual server (E-16 to E-19). */
+/** The cluster resource type for each protocol virtual server (E-16 to E-19). */
 export const resourceTypeOfProtocol: Readonly<Record<MailProtocol, ResourceTypeName>> = {
   http: 'Microsoft Exchange HTTP Server Instance',
   imap4: 'Microsoft Exchange IMAP4 Server Instance',
@@ -18,10 +18,9 @@ export const resourceTypeOfProtocol: Readonly<Record<MailProtocol, ResourceTypeN
   smtp: 'Microsoft Exchange SMTP Server Instance',
 };
 
-/** Services that are watched on every Exchange server by itself (E-72). */
+/** The services that are monitored by default on every Exchange server (E-72). */
 export const watchedServices = ['attendant', 'store', 'mta', 'routing', 'smtp'] as const;
 
-/** One of them. */
 export type WatchedService = (typeof watchedServices)[number];
 
 const typeOfService: Readonly<Record<WatchedService, ResourceTypeName>> = {
@@ -32,7 +31,7 @@ const typeOfService: Readonly<Record<WatchedService, ResourceTypeName>> = {
   smtp: 'Microsoft Exchange SMTP Server Instance',
 };
 
-/** The Exchange servers of the organization: virtual servers, never nodes (E-5). */
+/** Lists the servers in the Exchange organization. These are always EVSs, never physical nodes (E-5). */
 export function exchangeServers(world: World): readonly ExchangeVirtualServer[] {
   return rows(world, 'evs');
 }
@@ -42,7 +41,7 @@ export function hasSystemManager({ exchange }: ComputerNode): boolean {
   return exchange?.components.includes('systemManagement') === true;
 }
 
-/** The resource of this type in the group of a server; undefined when the server has none. */
+/** Returns the first resource of this type in the EVS's group, if there is one. */
 export function instanceOf(
   world: World,
   evs: ExchangeVirtualServer,
@@ -53,7 +52,10 @@ export function instanceOf(
   return resourcesOf(world, group).find((row) => row.resourceType === resourceType);
 }
 
-/** The resource of a protocol's virtual server; POP3 and IMAP4 have one only where somebody made it (E-18, E-19). */
+/**
+ * Returns the resource for a protocol virtual server. POP3 and IMAP4 resources exist only if an administrator
+ * has created them (E-18, E-19).
+ */
 export function protocolResource(
   world: World,
   evs: ExchangeVirtualServer,
@@ -62,40 +64,48 @@ export function protocolResource(
   return instanceOf(world, evs, resourceTypeOfProtocol[protocol]);
 }
 
-/** The protocol that a resource of this type runs; undefined for another type. */
+/** Returns the protocol that a resource type serves, or undefined if it is not a protocol resource. */
 export function protocolOfType(resourceType: ResourceTypeName): MailProtocol | undefined {
   return mailProtocols.find((protocol) => resourceTypeOfProtocol[protocol] === resourceType);
 }
 
-/** What is set on a protocol's virtual server. */
+/** Returns the settings of a protocol virtual server, or an empty object if none were changed. */
 export function protocolSettings(evs: ExchangeVirtualServer, protocol: MailProtocol): ProtocolSettings {
   return evs.protocols?.[protocol] ?? {};
 }
 
-/** The address of an Exchange virtual server; empty while it has none. */
+/** Returns the IP address of an EVS, or an empty string if it has none. */
 export function addressOf(world: World, evs: ExchangeVirtualServer): string {
   return instanceOf(world, evs, 'IP Address')?.parameters.address ?? '';
 }
 
-/** Services of a server that are watched: all but those that somebody has taken off the list (E-72). */
+/**
+ * Lists the services that are monitored on a server, excluding any that an administrator has removed (E-72).
+ */
 export function watchedOn(evs: ExchangeVirtualServer): readonly WatchedService[] {
   return watchedServices.filter((service) => service !== 'mta' || evs.mtaUnwatched !== true);
 }
 
-/** Whether a watched service runs: not where the server has no such resource, as later ones have no MTA (E-13, E-72). */
+/**
+ * Whether a monitored service is running. False if the EVS has no resource for it, as with the MTA on every
+ * EVS but the first (E-13, E-72).
+ */
 export function serviceRuns(world: World, evs: ExchangeVirtualServer, service: WatchedService): boolean {
   const resource = instanceOf(world, evs, typeOfService[service]);
   return resource !== undefined && resourceState(world, resource.id) === 'Online';
 }
 
-/** How Monitoring and Status shows a server. */
+/** A server's entry under Monitoring and Status in Exchange System Manager. */
 export interface ServerStatus {
   readonly state: 'available' | 'critical' | 'unreachable';
-  /** Watched services that do not run. */
+  /** The monitored services that are not running. */
   readonly stopped: readonly WatchedService[];
 }
 
-/** What Monitoring and Status says of a server: unreachable without its name, critical when a watched service does not run (E-72). */
+/**
+ * Returns a server's monitoring status: unreachable if its network name is unavailable, or critical if a
+ * monitored service is not running (E-72).
+ */
 export function serverStatus(world: World, evs: ExchangeVirtualServer): ServerStatus {
   const stopped = watchedOn(evs).filter((service) => !serviceRuns(world, evs, service));
   const name = instanceOf(world, evs, 'Network Name');

@@ -7,12 +7,17 @@ import type { World } from '../core/world.ts';
 import { evsOf } from './exchange-resources.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
-/** Whether the resource belongs to a virtual server of Exchange 2000, whose protocols hang on the store (Z-7). */
+/**
+ * Whether the resource belongs to an Exchange 2000 EVS, whose protocol resources depend on the Information
+ * Store (Z-7).
+ */
 export function isOfOldServer(world: World, { group }: Pick<Resource, 'group'>): boolean {
   return evsOf(world, { id: group })?.version === '2000';
 }
 
-/** Why a node's program files are not those of the virtual server, or null (E-77). */
+/**
+ * Returns a failure code if the node and the EVS have different Exchange versions, or null otherwise (E-77).
+ */
 export function versionProblem(world: World, resource: Resource, owner: NodeId): string | null {
   const node = world.entities.node[owner];
   const evs = evsOf(world, { id: resource.group });
@@ -20,7 +25,10 @@ export function versionProblem(world: World, resource: Resource, owner: NodeId):
   return evs.version === '2000' ? 'evsNotUpgraded' : 'exchangeOlder';
 }
 
-/** The virtual server becomes one of Exchange 2003: its protocols no longer depend on the store, but on the System Attendant (E-16 to E-19, Z-7). */
+/**
+ * Upgrades an EVS to Exchange 2003. Its protocol resources then depend on the System Attendant instead of the
+ * Information Store (E-16 to E-19, Z-7).
+ */
 export function upgradeServer(tx: Tx, evs: ExchangeVirtualServer, attendant: Resource): void {
   const group = tx.get('group', evs.group);
   const { version: _old, ...upgraded } = evs;

@@ -1,23 +1,23 @@
 /**
- * How much a server has to do [SIM]. Documents give one figure, 40 % of the processors at 1,900 connections (L-10, L-11);
- * all others are ours, chosen so that a node with that many users shows just this. Processor in per cent of all
- * processors, memory in KB. Nothing in the simulation follows from the load: it is only looked at.
+ * Parameters for simulated server load [SIM]. The only documented figure is 40% CPU at 1,900 connections
+ * (L-10, L-11). The other values are chosen to reproduce it. CPU is in percent of all processors, and memory
+ * is in KB. Load is only displayed and does not affect server behavior.
  */
 export const loadModel = {
-  /** L-10: connections at which the shares of `cpuAtLimit` apply; in between they grow evenly. */
+  /** The connection count at which `cpuAtLimit` applies (L-10). CPU use grows linearly with connections. */
   connectionLimit: 1_900,
-  /** Together 38 %; with `cpuIdle` the 40 % of L-11. */
+  /** These total 38%. Adding `cpuIdle` gives the documented 40% (L-11). */
   cpuAtLimit: { store: 28, web: 4, attendant: 2, system: 4 },
-  /** What Windows itself takes. */
+  /** The CPU use of an idle Windows installation. */
   cpuIdle: { system: 1, services: 1 },
-  /** Work of the Resource Monitor for each resource on its way online or offline. */
+  /** The Resource Monitor's CPU use for each resource in a pending state. */
   cpuPending: 2,
-  /** A Cluster service that starts, joins, forms, or moves resources. */
+  /** The Cluster service's CPU use while it starts, joins or forms a cluster, or moves resources. */
   cpuClusterStart: 10,
   cpuClusterWork: 3,
-  /** A process of Exchange or of DTC that starts or ends. */
+  /** The CPU use of an Exchange or DTC process that is starting or stopping. */
   cpuServiceStart: 5,
-  /** The store reads its logs before it mounts (E-48, E-49). */
+  /** The store's CPU use while it replays transaction logs before mounting (E-48, E-49). */
   cpuRecovery: 35,
   cpuJob: {
     createCluster: 12,
@@ -38,14 +38,17 @@ export const loadModel = {
     reinstallWindows: 0,
     restoreSystemState: 15,
   },
-  /** Two gigabytes of RAM, as much again in the page file. */
+  /** 2 GB of RAM, with a page file of the same size. */
   physicalKb: 2_097_152,
   pageFileKb: 2_097_152,
   kernelKb: 68_000,
-  /** Memory of the store that each connected user costs; at the limit of L-10 it comes near to what L-12 warns of. */
+  /**
+   * Store memory per connected user. At the connection limit (L-10), the total approaches the level that L-12
+   * warns about.
+   */
   storeKbPerUser: 500,
   linkSpeedMbps: 100,
-  /** Traffic of one connected mail user, and of one node's heartbeats to another. */
+  /** Network traffic per connected user, and heartbeat traffic per peer node. */
   kbitPerUser: 20,
   kbitPerPeer: 10,
 } as const;

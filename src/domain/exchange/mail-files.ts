@@ -7,9 +7,10 @@ import { storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
 /**
- * All that is on the volume goes, the files of databases too: such a store stays dismounted until somebody mounts it,
- * which makes empty files. Mail of people whose mailboxes were in service is lost for good, which the account keeps.
- * To be called while the volume still has its place.
+ * Destroys the database files on a volume that is being erased. Each affected store stays dismounted until an
+ * administrator mounts it, which creates empty files. If its mailboxes were in service, the ledger records
+ * data loss.
+ * Call this while the volume still has its drive letter or mount point.
  */
 export function loseMailFiles(tx: Tx, disk: DiskId): void {
   for (const evs of rows(tx.world, 'evs')) {

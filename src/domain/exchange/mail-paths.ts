@@ -6,13 +6,16 @@ import { patchStores } from './store-building.ts';
 import { type PlacedStore, storeProblem, storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
 
-/** The first path of a store that leads nowhere, since no volume bears its letter or lies in its folder; null = all are found. */
+/**
+ * Returns the first of a store's database, log and system paths that does not resolve to a volume, or null if
+ * all of them do.
+ */
 export function lostPath(world: World, group: StorageGroup, store: MessageStore): string | null {
   const paths = [store.database, group.logPath, group.systemPath];
   return paths.find((path) => diskOfPath(world, path) === undefined) ?? null;
 }
 
-/** Dismounts those of these stores of a server that are not where they are looked for: their files are whole. */
+/** Dismounts any of the given stores that have an unresolved path. Their files remain intact. */
 function dismountLost(tx: Tx, evs: ExchangeVirtualServer, placed: readonly PlacedStore[]): void {
   const lost = placed.filter(({ group, store }) => lostPath(tx.world, group, store) !== null);
   const [first] = lost;
@@ -24,8 +27,9 @@ function dismountLost(tx: Tx, evs: ExchangeVirtualServer, placed: readonly Place
 }
 
 /**
- * Mounted stores whose database or logs are under a letter or in a folder that is no longer there are dismounted (GK: the running
- * database notices with its next log file at the latest). Their files are whole: somebody gives the volume its place again and mounts them.
+ * Dismounts stores whose drive letter or mount point has been removed. A running database detects this no
+ * later than when it creates its next log file [GK]. The files remain intact, so an administrator can restore
+ * the path and mount the stores again.
  */
 export function dismountLostStores(tx: Tx): void {
   for (const evs of rows(tx.world, 'evs')) {
@@ -34,7 +38,7 @@ export function dismountLostStores(tx: Tx): void {
   }
 }
 
-/** A store service that starts mounts only what it finds: of this server, stores that are to be mounted and lead nowhere stay dismounted. */
+/** Leaves stores that have an unresolved path dismounted when the Information Store starts. */
 export function leaveLostStores(tx: Tx, evs: ExchangeVirtualServer): void {
   dismountLost(
     tx,

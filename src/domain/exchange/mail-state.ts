@@ -6,7 +6,7 @@ import type { EvsId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
 import { reachesUsers } from '../windows/network.ts';
 
-/** Types whose resources must be online for a user to open the mailbox (E-22, impact 1). */
+/** The resource types that must be online for users to access their mailboxes (E-22, impact 1). */
 const mailboxTypes: readonly string[] = [
   'IP Address',
   'Network Name',
@@ -15,7 +15,10 @@ const mailboxTypes: readonly string[] = [
   storeType,
 ];
 
-/** Whether the users of an EVS can open their mailboxes: its node alive, its resources online, its store answering (F-10), its address reachable. */
+/**
+ * Returns `up` if the EVS can serve mailboxes: its node is operational, its required resources are online,
+ * its store is responding (F-10), and its address is reachable.
+ */
 export function mailState(world: World, evs: EvsId): 'up' | 'down' {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];

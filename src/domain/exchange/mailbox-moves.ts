@@ -7,12 +7,15 @@ import { patchStore } from './store-building.ts';
 import { storeNamed, storeProblem } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
-/** Of so many mailboxes one has items that cannot be read [SIM]. */
+/** On average, one in this many mailboxes contains corrupted items [SIM]. */
 const oneInMailboxesIsCorrupt = 60;
-/** How many such items it has [SIM]. */
+/** The minimum and maximum number of corrupted items in such a mailbox [SIM]. */
 const corruptItems = [1, 5] as const;
 
-/** What a move is told, and how far it is. Kept in the job, so that its page can show it. */
+/**
+ * The parameters of a mailbox move. They are stored in the job with its progress, so that the UI can show
+ * both.
+ */
 interface Move {
   readonly node: string;
   readonly server: string;
@@ -21,28 +24,28 @@ interface Move {
   readonly toServer: string;
   readonly toStorageGroup: string;
   readonly toStore: string;
-  /** How many are to be moved. */
+  /** The number of mailboxes to move. */
   readonly mailboxes: number;
-  /** Unreadable items that a mailbox may lose; one with more stays where it is. */
+  /** The maximum number of corrupted items to skip per mailbox. A mailbox that has more is not moved. */
   readonly skipCorrupt: number;
 }
 
 interface MoveState extends Move {
-  /** It is broken off at the first mailbox after this instant; null = never. */
+  /** No further mailbox is started from this time on. Null if there is no time limit. */
   readonly stopsAt: number | null;
-  /** Whether a mailbox is being moved right now: its user waits. */
+  /** Whether a mailbox is currently in transit and therefore unavailable to its user. */
   readonly onTheWay: boolean;
   readonly moved: number;
-  /** Mailboxes that stay since they have too many unreadable items. */
+  /** The number of mailboxes that were not moved because they have too many corrupted items. */
   readonly left: number;
-  /** Unreadable items that were skipped. */
+  /** The total number of corrupted items skipped. */
   readonly skippedItems: number;
-  /** Mailboxes of the store known as corrupt from earlier moves that are still to be tried. */
+  /** The number of mailboxes that earlier moves found corrupted and this move has yet to retry. */
   readonly known: number;
   readonly problem: string | null;
 }
 
-/** Begins to move mailboxes one after the other, at once or later. */
+/** Starts a job that moves mailboxes one at a time. `begin` and `end` are delays in ms from now. */
 export function beginMailboxMove(
   tx: Tx,
   move: Move,
@@ -80,7 +83,7 @@ export function beginMailboxMove(
   tx.schedule('jobs', { type: 'MAILBOX', job: id }, begin === 0 ? timing.moveMailboxMs : begin);
 }
 
-/** The mailbox on its way has arrived, or stays; the next one follows. */
+/** Finishes processing the current mailbox, and then starts the next one or ends the job. */
 export function nextMailbox(tx: Tx, id: JobId): void {
   const job = tx.find('job', id);
   if (job?.jobKind !== 'moveMailboxes' || job.state !== 'running') return;
@@ -102,7 +105,7 @@ declare module '../windows/world.ts' {
   }
 }
 
-/** The move is over; what it did, and a code for why it broke off. */
+/** Emits the summary of a mailbox move. Returns null, or a failure code if the move was aborted. */
 export function finishMoveMailboxes(tx: Tx, job: JobOf<'moveMailboxes'>): string | null {
   const { server, toServer, moved, left, skippedItems, mailboxes, problem } = job.payload;
   const data = { server, toServer, moved, left: Math.max(left, mailboxes - moved), items: skippedItems };
@@ -116,7 +119,7 @@ function placeOf(tx: Tx, server: string, storageGroup: string, store: string) {
   return evs === undefined || placed === undefined ? undefined : { evs, placed };
 }
 
-/** Why the next mailbox cannot be moved: both stores have to be there and mounted. */
+/** Returns a failure code unless both stores exist and are mounted. */
 function problemOf(tx: Tx, state: MoveState): string | null {
   const from = placeOf(tx, state.server, state.storageGroup, state.store);
   const to = placeOf(tx, state.toServer, state.toStorageGroup, state.toStore);
@@ -125,7 +128,7 @@ function problemOf(tx: Tx, state: MoveState): string | null {
   return isMounted ? null : 'exchange.storeUnavailable';
 }
 
-/** Mailboxes of the source that this move has not tried yet. */
+/** Counts the source mailboxes that this move has not attempted yet. */
 function mailboxesLeft(tx: Tx, state: MoveState): number {
   const from = placeOf(tx, state.server, state.storageGroup, state.store);
   return from === undefined ? 0 : freshIn(from.placed.store) + state.known;
@@ -134,7 +137,7 @@ function mailboxesLeft(tx: Tx, state: MoveState): number {
 const freshIn = ({ mailboxes, corruptMailboxes = [] }: MessageStore): number =>
   mailboxes - corruptMailboxes.length;
 
-/** Tries one mailbox: one that nobody has tried, else one that an earlier move has left behind. */
+/** Attempts to move one mailbox. Mailboxes that failed in an earlier move are attempted last. */
 function oneMore(tx: Tx, state: MoveState): MoveState {
   const from = placeOf(tx, state.server, state.storageGroup, state.store);
   if (from === undefined) return state;

@@ -9,7 +9,10 @@ import { protocolOfType, protocolResource, protocolSettings } from './exchange-s
 import { isOnSharedDisk } from './stores.ts';
 import type { ExchangeVirtualServer, MailProtocol } from './world.ts';
 
-/** Who listens on (All Unassigned) and who shares its node get in each other's way: both want the same port (E-74). */
+/**
+ * Whether this protocol resource would compete for a port with another EVS on the node. That happens if
+ * either one listens on (All Unassigned) (E-74).
+ */
 export function bindingConflicts(world: World, resource: Resource, owner: NodeId): boolean {
   const protocol = protocolOfType(resource.resourceType);
   const evs = rows(world, 'evs').find(({ group }) => group === resource.group);
@@ -24,7 +27,9 @@ export function bindingConflicts(world: World, resource: Resource, owner: NodeId
   });
 }
 
-/** The node on which a protocol of a server writes its log now; undefined while it does not run. */
+/**
+ * Returns the node on which a protocol currently writes its log, or undefined if the protocol is not online.
+ */
 export function ownerWithLog(
   world: World,
   evs: ExchangeVirtualServer,
@@ -35,7 +40,10 @@ export function ownerWithLog(
   return runs ? world.entities.group[evs.group]?.owner : undefined;
 }
 
-/** A protocol that comes online goes on with its log; one on a local drive stayed behind on the other node (E-73). */
+/**
+ * Resumes logging when a protocol comes online. Warns if the earlier log is on another node's local drive
+ * (E-73).
+ */
 export function continueProtocolLog(tx: Tx, resource: Resource, group: Group): void {
   const protocol = protocolOfType(resource.resourceType);
   const evs = evsOf(tx.world, group);

@@ -1,33 +1,33 @@
 import type { ResourceTypeName } from '../cluster/world.ts';
 import type { ComputerNode, ProtocolService, ServiceStartType } from '../windows/world.ts';
 
-/** Services whose start type is an administrator's business: Exchange Setup leaves them disabled (E-23). */
+/** The services that Exchange Setup leaves disabled, so that an administrator must enable them (E-23). */
 export const protocolServices = ['POP3Svc', 'IMAP4Svc'] as const satisfies readonly ProtocolService[];
 
-/** Start types in the order of the list in Services. */
+/** The startup types, in the order that the Services console lists them. */
 export const serviceStartTypes = [
   'automatic',
   'manual',
   'disabled',
 ] as const satisfies readonly ServiceStartType[];
 
-/** The service that a resource of this type runs in. */
+/** The Windows service that hosts each resource type. */
 const serviceOfType: Readonly<Partial<Record<ResourceTypeName, ProtocolService>>> = {
   'Microsoft Exchange POP3 Server Instance': 'POP3Svc',
   'Microsoft Exchange IMAP4 Server Instance': 'IMAP4Svc',
 };
 
-/** How a computer starts one of these services; disabled until somebody changes it there (E-23). */
+/** Returns a service's startup type on a node. The default is `disabled` (E-23). */
 export function startTypeOf(node: ComputerNode, service: ProtocolService): ServiceStartType {
   return node.startTypes?.[service] ?? 'disabled';
 }
 
-/** The service that a resource of this type runs in, where its start type is an administrator's business. */
+/** Returns the Windows service for a POP3 or IMAP4 resource type, or undefined for any other type. */
 export function serviceBehind(resourceType: ResourceTypeName): ProtocolService | undefined {
   return serviceOfType[resourceType];
 }
 
-/** Whether the service behind a resource of this type is disabled on a computer, so that it cannot come online there (E-23). */
+/** Whether a disabled service prevents resources of this type from coming online on the node (E-23). */
 export function isServiceDisabled(node: ComputerNode, resourceType: ResourceTypeName): boolean {
   const service = serviceOfType[resourceType];
   return service !== undefined && startTypeOf(node, service) === 'disabled';

@@ -10,17 +10,17 @@ import { hasRole, isOfRoutingGroup, publicStoreOf } from './server-roles.ts';
 import { storeProblem } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
-/** Ms until the content of the public folders is on another server and gone from the first [SIM]. */
+/** The time in ms to copy public folder content to another server and remove it from the source [SIM]. */
 export const moveReplicasMs: number = minutes(20);
 
-/** What Move All Replicas is told. */
+/** The parameters of Move All Replicas. */
 interface Replicas {
   readonly node: string;
   readonly server: string;
   readonly toServer: string;
 }
 
-/** Writes into the directory who has a role from now on (E-68). */
+/** Records the new holder of a role in Active Directory (E-68). */
 export function giveRole(tx: Tx, role: ServerRole, evs: ExchangeVirtualServer): void {
   const isSame = (entry: RoleHolder): boolean =>
     entry.role === role && (!isOfRoutingGroup(role) || sameName(entry.routingGroup ?? '', evs.routingGroup));
@@ -29,7 +29,7 @@ export function giveRole(tx: Tx, role: ServerRole, evs: ExchangeVirtualServer): 
   tx.setDirectory({ ...tx.world.directory, serverRoles: [...others, { role, server: evs.id, ...scope }] });
 }
 
-/** A server that is gone keeps no role: whoever is first has it again. */
+/** Clears a removed server's role assignments. Each role reverts to the first eligible server. */
 export function forgetRoles(tx: Tx, server: EvsId): void {
   const { serverRoles, ...rest } = tx.world.directory;
   if (serverRoles === undefined) return;
@@ -38,13 +38,13 @@ export function forgetRoles(tx: Tx, server: EvsId): void {
     tx.setDirectory(kept.length === 0 ? rest : { ...rest, serverRoles: kept });
 }
 
-/** Whether the public folder store of a server is mounted, so that folders can be copied from it or to it. */
+/** Whether the server has a mounted public folder store, which is required to copy replicas to or from it. */
 export function publicStoreWorks(world: World, evs: ExchangeVirtualServer): boolean {
   const placed = publicStoreOf(evs);
   return placed !== undefined && storeProblem(world, evs, placed) === null;
 }
 
-/** Begins to copy the content of the public folders to another server. */
+/** Starts a job that moves public folder content to another server. */
 export function beginMoveReplicas(tx: Tx, replicas: Replicas): void {
   const node = nodeNamed(tx.world, replicas.node);
   if (node === undefined) return;
@@ -58,7 +58,7 @@ declare module '../windows/world.ts' {
   }
 }
 
-/** The content is on the other server, or a code tells why it stayed. */
+/** Transfers the public folder role to the target server. Returns null or a failure code. */
 export function finishMoveReplicas(tx: Tx, job: JobOf<'moveReplicas'>): string | null {
   const { server, toServer } = job.payload;
   const [from, to] = [evsNamed(tx.world, server), evsNamed(tx.world, toServer)];

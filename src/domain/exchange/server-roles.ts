@@ -5,7 +5,7 @@ import { builtServers } from './exchange-resources.ts';
 import { type PlacedStore, storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
-/** Roles that can be given to another server as such; public folders go with Move All Replicas. */
+/** The roles that can be assigned directly. Public folders are transferred with Move All Replicas instead. */
 export const givenRoles = [
   'routingGroupMaster',
   'bridgehead',
@@ -13,38 +13,42 @@ export const givenRoles = [
   'postmaster',
 ] as const satisfies readonly ServerRole[];
 
-/** One of them. */
 export type GivenRole = (typeof givenRoles)[number];
 
-/** The public folder store of a server; a server has at most one. */
+/** Returns the server's public folder store, if any. A server has at most one. */
 export function publicStoreOf(evs: ExchangeVirtualServer): PlacedStore | undefined {
   return storesOf(evs).find(({ store }) => store.storeKind === 'public');
 }
 
-/** The servers of a routing group, in the order in which they were installed. */
+/** Lists the servers in a routing group, in installation order. */
 export function routingGroupMembers(world: World, routingGroup: string): readonly ExchangeVirtualServer[] {
   return rows(world, 'evs').filter((evs) => sameName(evs.routingGroup, routingGroup));
 }
 
-/** Whether mail goes over a connector to this routing group: another one has servers too. */
+/**
+ * Whether the routing group has a connector. One is assumed if both this group and another contain servers.
+ */
 export function hasConnector(world: World, routingGroup: string): boolean {
   const isOther = (evs: ExchangeVirtualServer): boolean => !sameName(evs.routingGroup, routingGroup);
   return routingGroupMembers(world, routingGroup).length > 0 && rows(world, 'evs').some(isOther);
 }
 
-/** Roles of which each routing group has one of its own. */
+/** Whether the role has one holder per routing group rather than one per organization. */
 export function isOfRoutingGroup(role: ServerRole): boolean {
   return role === 'routingGroupMaster' || role === 'bridgehead';
 }
 
-/** The servers that can have a role. */
+/** Lists the servers that are eligible for a role. */
 function candidates(world: World, role: ServerRole, routingGroup: string): readonly ExchangeVirtualServer[] {
   if (isOfRoutingGroup(role)) return routingGroupMembers(world, routingGroup);
   const all = rows(world, 'evs');
   return role === 'publicFolders' ? all.filter((evs) => publicStoreOf(evs) !== undefined) : all;
 }
 
-/** The server that has a role: the first that was installed, until the role is given to another (E-68). Undefined while no server can have it. */
+/**
+ * Returns the server that holds a role, which defaults to the first eligible server installed (E-68). Returns
+ * undefined if no server is eligible.
+ */
 export function roleHolder(
   world: World,
   role: ServerRole,
@@ -58,13 +62,13 @@ export function roleHolder(
   return able.find(({ id }) => id === given?.server) ?? able[0];
 }
 
-/** Whether a server has a role, of its own routing group where each group has one. */
+/** Whether the server holds a role. Routing group roles are checked within the server's own routing group. */
 export function hasRole(world: World, evs: ExchangeVirtualServer, role: ServerRole): boolean {
   if (role === 'bridgehead' && !hasConnector(world, evs.routingGroup)) return false;
   return roleHolder(world, role, evs.routingGroup)?.id === evs.id;
 }
 
-/** Servers of the same routing group or organization that could take a role over: they have their resources in the cluster. */
+/** Lists the other servers that could take over a role. They must be eligible and have cluster resources. */
 export function successorsOf(
   world: World,
   evs: ExchangeVirtualServer,
@@ -76,7 +80,10 @@ export function successorsOf(
   );
 }
 
-/** The server whose public folder store the users of a mailbox store open: its own, as long as it has one. */
+/**
+ * Returns the server that hosts a mailbox store's default public store. Unless one is configured, this is the
+ * store's own server, or else the first server that has a public store.
+ */
 export function publicServerOf(
   world: World,
   evs: ExchangeVirtualServer,
@@ -86,7 +93,7 @@ export function publicServerOf(
   return able.find(({ id }) => id === store.publicServer) ?? able.find(({ id }) => id === evs.id) ?? able[0];
 }
 
-/** Mailbox stores whose users open the public folder store of this server. */
+/** Lists the mailbox stores that use this server's public folder store as their default. */
 export function usersOfPublicStore(
   world: World,
   evs: ExchangeVirtualServer,
@@ -99,7 +106,10 @@ export function usersOfPublicStore(
   );
 }
 
-/** Whether it is the only public folder store of an administrative group, which must keep one while the organization is in mixed mode (E-68). */
+/**
+ * Whether no other server in the administrative group has a public folder store. In mixed mode, each
+ * administrative group must keep one (E-68).
+ */
 export function isLastPublicStore(world: World, evs: ExchangeVirtualServer): boolean {
   return rows(world, 'evs')
     .filter(({ administrativeGroup }) => sameName(administrativeGroup, evs.administrativeGroup))

@@ -9,8 +9,9 @@ import { mailboxesNotMounted, mailboxesOnTheirWay } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
 /**
- * Mailboxes of an EVS out of reach now: all when it is down, or its disks do not answer (T-16); when it is up, those of stores that are not mounted
- * (F-19, L-6), those that are being moved, and those whose users are not let in without a domain controller (O-53).
+ * Counts the unavailable mailboxes of an EVS. All are unavailable if the EVS is down or its disk I/O is
+ * stalled (T-16). Otherwise, the count covers dismounted stores (F-19, L-6), mailboxes in transit, and users
+ * who cannot log on without a domain controller (O-53).
  */
 export function mailboxesMissing(world: World, row: ExchangeVirtualServer): number {
   if (mailState(world, row.id) === 'down' || disksWait(world, row)) return row.users;
@@ -18,23 +19,23 @@ export function mailboxesMissing(world: World, row: ExchangeVirtualServer): numb
   return Math.min(row.users, missing + usersNotLetIn(row));
 }
 
-/** The users of an EVS by how they get at their mail, and who of them cannot now. */
+/** Returns the total and currently affected users of an EVS for each client kind. */
 export function clientService(world: World, evs: EvsId): readonly ClientUsers[] {
   const row = world.entities.evs[evs];
   return row === undefined ? [] : clientsOf(world, evs, mailboxesMissing(world, row));
 }
 
-/** Users of an EVS who cannot reach their mailboxes now. */
+/** Counts the users of an EVS who currently cannot access their mailboxes. */
 export function usersAffected(world: World, evs: EvsId): number {
   return usersWithout(clientService(world, evs));
 }
 
-/** Users that count as without mail now: people, each weighed by what is lost to them. */
+/** Counts the affected users of an EVS, weighted by how much service each one has lost. */
 export function usersCounted(world: World, evs: EvsId): number {
   return countedUsers(world, evs, clientService(world, evs));
 }
 
-/** Whether the users without mail are just those whose mailboxes are on their way: no outage of the server. */
+/** Whether mailbox moves are the only reason that mailboxes are unavailable. This is not a server outage. */
 export function onlyMovesAffect(world: World, evs: EvsId): boolean {
   const row = world.entities.evs[evs];
   if (row === undefined || mailState(world, evs) === 'down' || disksWait(world, row)) return false;
@@ -43,32 +44,32 @@ export function onlyMovesAffect(world: World, evs: EvsId): boolean {
   );
 }
 
-/** EVSs that have had users: only those are scored. */
+/** Lists the EVSs that have entered service, even if they are down now. Only these are scored. */
 export function servingEvss(world: World): readonly ExchangeVirtualServer[] {
   return rows(world, 'evs').filter((evs) => evs.inServiceSince !== null);
 }
 
-/** Users who count: those whose mailboxes have been in service. */
+/** Counts the users of all EVSs that have entered service. */
 export function totalUsers(world: World): number {
   return servingEvss(world).reduce((sum, evs) => sum + evs.users, 0);
 }
 
-/** Whether anybody has had mail yet: until then there is nothing whose availability could be told. */
+/** Whether any EVS has ever entered service. Until then, availability is undefined. */
 export function hasServed(world: World): boolean {
   return servingEvss(world).length > 0 || world.ledger.entries.length > 0;
 }
 
-/** Users who cannot open their mailboxes now. */
+/** Counts the users across all EVSs who currently cannot access their mailboxes. */
 export function usersWithoutMail(world: World): number {
   return Object.values(world.ledger.open).reduce((sum, loss) => sum + loss.users, 0);
 }
 
-/** How many users a stretch of the account counts for. */
+/** Returns the weighted user count of a ledger interval. */
 export function countedIn(loss: { readonly users: number; readonly counted?: number }): number {
   return loss.counted ?? loss.users;
 }
 
-/** User-milliseconds that one EVS has lost so far. */
+/** Returns the downtime of one EVS so far, in user-milliseconds. */
 export function lostUserMsOf(world: World, evs: EvsId): number {
   const open = world.ledger.open[evs];
   return world.ledger.entries
@@ -79,7 +80,10 @@ export function lostUserMsOf(world: World, evs: EvsId): number {
     );
 }
 
-/** User-milliseconds lost so far, the outage that goes on included. Whole numbers: sums are exact. */
+/**
+ * Returns the total downtime in user-milliseconds, including ongoing outages. Integer values keep the sums
+ * exact.
+ */
 export function lostUserMs(world: World): number {
   const closed = world.ledger.entries.reduce(
     (sum, entry) => sum + countedIn(entry) * (entry.to - entry.from),
@@ -92,13 +96,13 @@ export function lostUserMs(world: World): number {
   return closed + open;
 }
 
-/** Ms at risk so far, the stretch that goes on included. */
+/** Returns the total time at risk in ms, including the current interval. */
 export function timeAtRiskMs(world: World): number {
   const { riskMs, riskSince } = world.ledger;
   return riskMs + (riskSince === null ? 0 : world.now - riskSince);
 }
 
-/** Share of user time with mail over the horizon, 0 to 1. */
+/** Returns the availability over a period of `horizonMs`, as a fraction from 0 to 1. */
 export function currentAvailability(world: World, horizonMs: number): number {
   const users = totalUsers(world);
   return users === 0 ? 1 : Math.max(0, 1 - lostUserMs(world) / (users * horizonMs));

@@ -10,7 +10,10 @@ import { leaveLostStores } from './mail-paths.ts';
 import { storageGroupLimit } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
-/** Mounts the storage groups of a store that comes online: those for which the node has no room stay dismounted (L-6, V-76), and so do stores whose files are not where they are looked for. */
+/**
+ * Mounts the storage groups when an Information Store comes online. Groups that exceed the node's limit stay
+ * dismounted (L-6, V-76), as do stores that have an unresolved path.
+ */
 export function mountStorageGroups(tx: Tx, resource: Resource, group: Group): void {
   const evs = evsOf(tx.world, group);
   if (!isStore(resource) || evs === undefined) return;
@@ -34,14 +37,14 @@ function mountWithRoom(tx: Tx, group: Group, evs: ExchangeVirtualServer): void {
   tx.emit('exchange.groupsNotMounted', evs.id, { evs: evs.name, node, groups: surplusGroups }, 'error');
 }
 
-/** Whether the node of an EVS has room for one more storage group (L-5). */
+/** Whether the node that owns the EVS can mount another storage group (L-5). */
 export function hasRoomForGroup(world: World, evs: ExchangeVirtualServer): boolean {
   const owner = world.entities.group[evs.group]?.owner;
   const own = evs.storageGroups.filter(({ surplus }) => surplus !== true).length;
   return owner !== undefined && own + mountedBeside(world, evs, owner) < storageGroupLimit;
 }
 
-/** Storage groups that the node's other virtual servers have mounted. */
+/** Counts the storage groups that other EVSs have mounted on the node. */
 function mountedBeside(world: World, evs: ExchangeVirtualServer, owner: NodeId): number {
   const isHere = (other: ExchangeVirtualServer): boolean => {
     const store = storeOf(world, other);

@@ -2,10 +2,13 @@ import type { Tx } from '../core/tx.ts';
 import { databaseMb, mailboxesOf, storeNamed } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
 
-/** Names that the product gives to the first storage groups of a server. */
+/** The default names of a server's storage groups. */
 const groupNames = ['First', 'Second', 'Third', 'Fourth'].map((word) => `${word} Storage Group`);
 
-/** The storage groups with which a server is made: one with a mailbox store and the public folder store, all data in the data directory (E-4, E-30). A level may give it more; the mailboxes are spread evenly. */
+/**
+ * Creates the storage groups of a new server in its data directory. The first has a mailbox store and the
+ * public folder store (E-4, E-30). If a level specifies more groups, mailboxes are distributed evenly.
+ */
 export function firstStorageGroups(
   server: string,
   dataDirectory: string,
@@ -40,7 +43,7 @@ export function firstStorageGroups(
   });
 }
 
-/** Writes the storage groups of a server; its users are those who have a mailbox in them. */
+/** Replaces a server's storage groups and recomputes its user count from their mailboxes. */
 export function putStorageGroups(
   tx: Tx,
   evs: ExchangeVirtualServer,
@@ -49,7 +52,7 @@ export function putStorageGroups(
   tx.patch('evs', evs.id, { storageGroups, users: mailboxesOf({ ...evs, storageGroups }) });
 }
 
-/** Changes one storage group of a server. */
+/** Applies `change` to the named storage group. */
 export function patchStorageGroup(
   tx: Tx,
   evs: ExchangeVirtualServer,
@@ -64,7 +67,7 @@ export function patchStorageGroup(
   );
 }
 
-/** Puts a new database into a storage group, not mounted yet, and tells of it. */
+/** Adds a dismounted store to a storage group and emits `store.created`. */
 export function addStore(
   tx: Tx,
   evs: ExchangeVirtualServer,
@@ -76,7 +79,7 @@ export function addStore(
   tx.emit('store.created', evs.id, { server: evs.name, storageGroup, store: name });
 }
 
-/** Changes these stores of a server, whichever storage groups they are in. */
+/** Applies `change` to each of the given stores, which can be in different storage groups. */
 export function patchStores(
   tx: Tx,
   evs: ExchangeVirtualServer,
@@ -93,7 +96,7 @@ export function patchStores(
   );
 }
 
-/** Changes one store of a server. */
+/** Applies `change` to the named store, if it exists. */
 export function patchStore(
   tx: Tx,
   evs: ExchangeVirtualServer,

@@ -7,25 +7,25 @@ import { attendantOf } from './exchange-resources.ts';
 import { mailState } from './mail-state.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
 
-/** Storage groups that one server may have, and that a node mounts of all its servers together (L-5). */
+/**
+ * The maximum number of storage groups per server. It also limits the total that one node can mount (L-5).
+ */
 export const storageGroupLimit = 4;
-/** Databases that a storage group may have (L-7). */
+/** The maximum number of databases per storage group (L-7). */
 export const storesPerGroupLimit = 5;
-/** Databases that a server may have (L-7). */
+/** The maximum number of databases per server (L-7). */
 export const storesPerServerLimit = 20;
 
-/** A store with the storage group in which it is. */
+/** A store and the storage group that contains it. */
 export interface PlacedStore {
   readonly group: StorageGroup;
   readonly store: MessageStore;
 }
 
-/** The storage group with this name on a server. */
 export function storageGroupNamed(evs: ExchangeVirtualServer, name: string): StorageGroup | undefined {
   return evs.storageGroups.find((group) => sameName(group.name, name));
 }
 
-/** The store with this name in a storage group of a server. */
 export function storeNamed(
   evs: ExchangeVirtualServer,
   groupName: string,
@@ -36,17 +36,17 @@ export function storeNamed(
   return group === undefined || store === undefined ? undefined : { group, store };
 }
 
-/** All stores of a server, group by group. */
+/** Lists all stores on a server, in storage group order. */
 export function storesOf(evs: ExchangeVirtualServer): readonly PlacedStore[] {
   return evs.storageGroups.flatMap((group) => group.stores.map((store) => ({ group, store })));
 }
 
-/** How many mailboxes a server has: what has to be moved before it can be removed (E-68). */
+/** Counts the mailboxes on a server. All of them must be moved before the server can be removed (E-68). */
 export function mailboxesOf(evs: ExchangeVirtualServer): number {
   return storesOf(evs).reduce((sum, { store }) => sum + store.mailboxes, 0);
 }
 
-/** Why a store is not mounted. */
+/** The reason that a store is not mounted. */
 export type StoreProblem =
   | 'serverDown'
   | 'logDriveFull'
@@ -56,7 +56,7 @@ export type StoreProblem =
   | 'damaged'
   | 'dismounted';
 
-/** The work that has a database's files under its hands, if any. */
+/** Returns the running job that is moving this store's database or logs, if any. */
 function databaseJob(
   world: World,
   evs: ExchangeVirtualServer,
@@ -72,7 +72,7 @@ function databaseJob(
   );
 }
 
-/** What keeps the store from being mounted whatever its server does; null = nothing. */
+/** Returns the reason that the store would be dismounted even if its server were up, or null. */
 function ownProblem(world: World, evs: ExchangeVirtualServer, placed: PlacedStore): StoreProblem | null {
   if (placed.store.maintainedBy !== undefined) return 'maintenance';
   if (placed.group.halted === true) return 'logDriveFull';
@@ -82,7 +82,7 @@ function ownProblem(world: World, evs: ExchangeVirtualServer, placed: PlacedStor
   return placed.store.dismounted === true ? 'dismounted' : null;
 }
 
-/** Why a store is not mounted; null = it is, and its users have their mail. */
+/** Returns the reason that a store is not mounted, or null if it is mounted. */
 export function storeProblem(
   world: World,
   evs: ExchangeVirtualServer,
@@ -91,21 +91,21 @@ export function storeProblem(
   return mailState(world, evs.id) === 'down' ? 'serverDown' : ownProblem(world, evs, placed);
 }
 
-/** Mailboxes in stores that are not mounted although the server is up (F-19, L-6). */
+/** Counts the mailboxes in stores that are dismounted for a reason other than a server outage (F-19, L-6). */
 export function mailboxesNotMounted(world: World, evs: ExchangeVirtualServer): number {
   return storesOf(evs)
     .filter((placed) => placed.store.mailboxes > 0 && ownProblem(world, evs, placed) !== null)
     .reduce((sum, { store }) => sum + store.mailboxes, 0);
 }
 
-/** Moves of mailboxes that are going on, away from this server. */
+/** Lists the running mailbox moves whose source is this server. */
 function movesFrom(world: World, evs: ExchangeVirtualServer): readonly JobOf<'moveMailboxes'>[] {
   return jobsOf(world, 'moveMailboxes').filter(
     ({ state, payload }) => state === 'running' && sameName(payload.server, evs.name),
   );
 }
 
-/** Mailboxes of mounted stores that are on their way to another store at this instant: their users wait. */
+/** Counts the mailboxes that are unavailable because they are being moved out of a mounted store. */
 export function mailboxesOnTheirWay(world: World, evs: ExchangeVirtualServer): number {
   return movesFrom(world, evs).filter(({ payload }) => {
     const placed = storeNamed(evs, payload.storageGroup, payload.store);
@@ -118,7 +118,7 @@ export function mailboxesOnTheirWay(world: World, evs: ExchangeVirtualServer): n
   }).length;
 }
 
-/** The move that empties this store, or waits to do so. */
+/** Returns the running or scheduled mailbox move whose source is this store, if any. */
 export function moveOutOf(
   world: World,
   evs: ExchangeVirtualServer,
@@ -130,7 +130,7 @@ export function moveOutOf(
   );
 }
 
-/** Whether the files of any database of the storage group are being moved. */
+/** Whether any database or log files in the storage group are being moved. */
 export function isBeingMoved(world: World, evs: ExchangeVirtualServer, group: StorageGroup): boolean {
   return rows(world, 'job').some(
     ({ jobKind, state, payload }) =>
@@ -141,12 +141,15 @@ export function isBeingMoved(world: World, evs: ExchangeVirtualServer, group: St
   );
 }
 
-/** Size of a database in MB: about 40 MB a mailbox, as the model server of F-50 has it [SIM]. */
+/** Returns the database size in MB. Each mailbox adds 40 MB, based on the reference server in F-50 [SIM]. */
 export function databaseMb({ mailboxes, extraMb = 0 }: Pick<MessageStore, 'mailboxes' | 'extraMb'>): number {
   return 8 + Math.max(0, mailboxes * 40 + extraMb);
 }
 
-/** Letters of the disks on which a server may keep its data: in its group, and among what its System Attendant depends on (E-4, E-32). */
+/**
+ * Lists the drive letters on which a server can store data. These are the disks that its System Attendant
+ * depends on (E-4, E-32).
+ */
 export function dataLettersOf(world: World, evs: ExchangeVirtualServer): readonly string[] {
   const needed = attendantOf(world, evs)?.dependsOn ?? [];
   return needed.flatMap((id) => {
@@ -156,23 +159,28 @@ export function dataLettersOf(world: World, evs: ExchangeVirtualServer): readonl
   });
 }
 
-/** The drive letter with which a path begins, in capitals; empty for a path that has none. */
+/** Returns the uppercase drive letter of a path, or an empty string if it has none. */
 export function letterOfPath(path: string): string {
   return /^[A-Za-z]:\\/.test(path) ? path.slice(0, 1).toUpperCase() : '';
 }
 
-/** Whether logs and a database of the group share a disk: one broken disk then takes both. */
+/**
+ * Whether the group's logs share a disk with one of its databases, so that a disk failure would destroy both
+ * (A-37).
+ */
 export function logsBesideData(group: StorageGroup): boolean {
   return group.stores.some(({ database }) => letterOfPath(database) === letterOfPath(group.logPath));
 }
 
-/** Storage groups of all servers that may meet on one node: in a cluster of two every server may, in a larger one none (L-5, E-60, E-65). */
+/**
+ * Counts the storage groups that could end up on this EVS's node. EVSs can share a node only in clusters of
+ * up to two nodes (L-5, E-60, E-65).
+ */
 export function storageGroupsThatMayMeet(world: World, evs: ExchangeVirtualServer): number {
   const meet = members(world).length <= 2 ? rows(world, 'evs') : [evs];
   return meet.reduce((sum, row) => sum + row.storageGroups.length, 0);
 }
 
-/** Whether a path is on a disk that all nodes share. */
 export function isOnSharedDisk(world: World, path: string): boolean {
   return diskWithLetter(world, letterOfPath(path)) !== undefined;
 }

@@ -9,15 +9,15 @@ import { builtServers, evsOf } from './exchange-resources.ts';
 import { firstStorageGroups, putStorageGroups } from './store-building.ts';
 import type { ExchangeVirtualServer, Mailboxes } from './world.ts';
 
-/** A resource that the System Attendant makes. */
+/** A resource that is created automatically with the System Attendant. */
 interface Instance {
   readonly resourceType: ResourceTypeName;
-  /** The name in front of ` - (EVS)`. */
+  /** The resource name without its ` - (EVS)` suffix. */
   readonly name: string;
   readonly under: 'attendant' | 'store';
 }
 
-/** What it makes, in its order (E-12 to E-17, KB314266). */
+/** The Exchange 2003 resources, in creation order (E-12 to E-17, KB314266). */
 const instances: readonly Instance[] = [
   {
     resourceType: 'Microsoft Exchange Information Store',
@@ -47,7 +47,10 @@ const instances: readonly Instance[] = [
   },
 ];
 
-/** What it makes in Exchange 2000: all protocols, and each under the store (E-16 to E-19, Z-7, Z-8). */
+/**
+ * The Exchange 2000 resources. All four protocols are created, and each depends on the store (E-16 to E-19,
+ * Z-7, Z-8).
+ */
 const oldInstances: readonly Instance[] = [
   ...instances.map(
     (instance): Instance =>
@@ -65,7 +68,10 @@ const oldInstances: readonly Instance[] = [
   },
 ];
 
-/** The System Attendant writes the server into the directory and makes the other instances; the MTA only once a cluster (E-13, E-30, L-19). */
+/**
+ * Creates the remaining Exchange resources for a new System Attendant and registers the EVS in Active
+ * Directory. Only one MTA is created per cluster (E-13, E-30, L-19).
+ */
 export function buildVirtualServer(tx: Tx, attendant: Resource, group: Group, networkName: string): void {
   const hasMta = rows(tx.world, 'resource').some((row) => row.resourceType === mtaType);
   const version = tx.world.entities.node[group.owner]?.exchange?.version;
@@ -106,7 +112,10 @@ function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string)
   tx.emit('evs.created', id, { evs: name, group: group.name });
 }
 
-/** The object that is still in the directory serves again: its place in the organisation and its mailboxes are kept (A-17, E-70). */
+/**
+ * Reuses an orphaned Active Directory object. The server keeps its mailboxes, administrative group and
+ * routing group (A-17, E-70).
+ */
 function reuseServer(
   tx: Tx,
   { version: _old, ...left }: ExchangeVirtualServer,
@@ -120,7 +129,10 @@ function reuseServer(
   tx.emit('evs.reused', id, { evs: name, group: group.name });
 }
 
-/** Mailboxes that are known by the server's name, or those of the first server of all. An object that was left behind before anybody had mail there does not count. */
+/**
+ * Returns the mailboxes that the level defines for this server name. Otherwise, the first server gets
+ * `mailUsers` and later ones get none. Abandoned servers are ignored.
+ */
 function mailboxesFor(world: World, name: string): Mailboxes {
   const known = world.mailboxes[name];
   const others = rows(world, 'evs').filter(
@@ -129,12 +141,12 @@ function mailboxesFor(world: World, name: string): Mailboxes {
   return known ?? { users: others.length === 0 ? world.mailUsers : 0, storageGroups: 1 };
 }
 
-/** Whether only its object in the directory is left, and nobody ever had mail there. */
+/** Whether the EVS never entered service and only its Active Directory object remains. */
 function isForsaken(world: World, { id, inServiceSince }: ExchangeVirtualServer): boolean {
   return inServiceSince === null && builtServers(world).every((other) => other.id !== id);
 }
 
-/** Nobody waits for the mailboxes of a server that was given up before it served; another one has got them. */
+/** Clears the default mailboxes of abandoned servers, because a new server receives them instead. */
 function giveUpClaims(tx: Tx): void {
   for (const row of rows(tx.world, 'evs'))
     if (row.users > 0 && tx.world.mailboxes[row.name] === undefined && isForsaken(tx.world, row))
@@ -148,10 +160,13 @@ function giveUpClaims(tx: Tx): void {
       );
 }
 
-/** No group: where an EVS is whose resources are gone. */
+/** The placeholder group ID of an EVS whose resources have been deleted. */
 const nowhere = 'grp:' as const;
 
-/** With the plain Delete of its System Attendant a virtual server keeps its object in the directory (E-70). */
+/**
+ * If the deleted resource is a System Attendant, detaches its EVS from the group. The Active Directory object
+ * remains (E-70).
+ */
 export function leaveInDirectory(tx: Tx, resource: Resource): void {
   const evs = isAttendant(resource) ? evsOf(tx.world, { id: resource.group }) : undefined;
   if (evs !== undefined) tx.patch('evs', evs.id, { group: nowhere });

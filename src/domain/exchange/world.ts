@@ -1,36 +1,42 @@
 import type { SimTime } from '#kernel';
 import type { EvsId, NodeId } from '../core/ids.ts';
 
-/** A database of a server with what is in it (L-7). */
+/** A mailbox or public folder database (L-7). */
 export interface MessageStore {
   /** Unique within its storage group. */
   readonly name: string;
   readonly storeKind: 'mailbox' | 'public';
-  /** Path of its `.edb`; the streaming file lies beside it (E-4). */
+  /** The path of the `.edb` file. The streaming file is in the same folder (E-4). */
   readonly database: string;
-  /** Mailboxes in it; a public folder store has none. */
+  /** The number of mailboxes. Always 0 for a public folder store. */
   readonly mailboxes: number;
-  /** Somebody has dismounted it, or has not mounted it since it was made. */
+  /** Whether the store was dismounted or has never been mounted. */
   readonly dismounted?: boolean;
-  /** Its files went with their volume: the next mount makes empty ones. */
+  /** Whether the files were erased with their volume. The next mount creates empty files. */
   readonly filesMissing?: boolean;
-  /** Mailboxes of which a move has found items that cannot be read, by the number of those items. They are moved last. */
+  /**
+   * The number of corrupted items in each mailbox that an earlier move skipped. These mailboxes are moved
+   * last.
+   */
   readonly corruptMailboxes?: readonly number[];
-  /** The server whose public folder store its users open; absent = the one of its own server. */
+  /** The server that hosts the default public store. Defaults to this store's own server. */
   readonly publicServer?: EvsId;
-  /** By so much its files are larger than those of so many mailboxes usually are; negative: smaller. */
+  /** The difference in MB from the standard size for this number of mailboxes. Can be negative. */
   readonly extraMb?: number;
-  /** The node whose GOexchange has dismounted it and works on its files (GX-28). */
+  /** The node whose GOexchange agent has dismounted the store for maintenance (GX-28). */
   readonly maintainedBy?: NodeId;
-  /** When its errors were last corrected (GX-29). */
+  /** The time of the last error correction (GX-29). */
   readonly correctedAt?: SimTime;
-  /** It has been written anew, without the room that held nothing (GX-30). */
+  /** Whether the database has been rebuilt to remove its unused space (GX-30). */
   readonly defragmented?: boolean;
-  /** When a Preventative Maintenance of it was last completed (GX-17). */
+  /** The time at which Preventative Maintenance last completed (GX-17). */
   readonly maintainedAt?: SimTime;
-  /** What a defragmentation that lost its disk has left beside it (GX-48). */
+  /** The size of the partial file left by a defragmentation that lost disk access (GX-48). */
   readonly halfFileMb?: number;
-  /** A correction was torn off in it: it does not mount before one is completed (GX-48). */
+  /**
+   * Whether an interrupted error correction damaged the database. It cannot be mounted until a correction
+   * completes (GX-48).
+   */
   readonly damaged?: boolean;
 }
 
@@ -40,59 +46,71 @@ export interface StorageGroup {
   readonly name: string;
   /** Transaction log location. */
   readonly logPath: string;
-  /** System path location: checkpoint and temporary database. */
+  /** The folder for the checkpoint file and the temporary database. */
   readonly systemPath: string;
   readonly stores: readonly MessageStore[];
-  /** Its log drive is full: all of its databases are offline although the store's resource is online (F-19). */
+  /**
+   * Whether the log drive is full. All databases in the group are then offline, although the Information
+   * Store resource stays online (F-19).
+   */
   readonly halted?: boolean;
-  /** The node had no room for it when the store last came online (L-5, L-6). */
+  /**
+   * Whether the group exceeded the node's storage group limit when the Information Store last came online
+   * (L-5, L-6).
+   */
   readonly surplus?: boolean;
 }
 
-/** Protocols of a server with a virtual server of their own (E-16 to E-19). */
+/** The protocols that have their own protocol virtual server (E-16 to E-19). */
 export type MailProtocol = 'smtp' | 'http' | 'pop3' | 'imap4';
 
-/** What is set on a protocol's virtual server; absent where nothing was changed. */
+/** The settings of a protocol virtual server. Absent fields have their default values. */
 export interface ProtocolSettings {
-  /** It listens on (All Unassigned) instead of the address of the Exchange virtual server (E-74). */
+  /** Whether the protocol listens on (All Unassigned) instead of the EVS address (E-74). */
   readonly unassigned?: boolean;
-  /** Folder of its protocol log; absent while logging is off (E-73). */
+  /** The protocol log folder. Absent if logging is disabled (E-73). */
   readonly logDirectory?: string;
-  /** Browsers must come by SSL, for which each node needs a certificate (E-75). */
+  /** Whether browsers must use SSL, which requires a certificate on each node (E-75). */
   readonly requireSsl?: boolean;
-  /** The node on which it last wrote its log. */
+  /** The node on which the log was last written. */
   readonly loggedOn?: NodeId;
 }
 
-/** The mailboxes of one EVS. */
+/** The initial mailbox layout of an EVS. */
 export interface Mailboxes {
   readonly users: number;
   readonly storageGroups: number;
-  /** Size of each mailbox store; absent = what its mailboxes usually take. */
+  /** The size of each mailbox store. Defaults to the standard size for its number of mailboxes. */
   readonly storeMb?: number;
 }
 
-/** An Exchange virtual server as the organisation knows it (E-1, E-2). */
+/** An Exchange Virtual Server (EVS) as it is registered in the Exchange organization (E-1, E-2). */
 export interface ExchangeVirtualServer {
   readonly id: EvsId;
-  /** The network name that the users' Outlook knows. */
+  /** The network name that Outlook clients connect to. */
   readonly name: string;
   readonly group: `grp:${string}`;
   readonly administrativeGroup: string;
   readonly routingGroup: string;
   readonly dataDirectory: string;
-  /** Mailboxes of all its stores. */
+  /** The total number of mailboxes in all stores. */
   readonly users: number;
-  /** In the order in which they were made, which is that in which they are mounted (L-5). */
+  /** In creation order, which is also the mount order (L-5). */
   readonly storageGroups: readonly StorageGroup[];
-  /** Settings of protocols that somebody has changed; absent before the first. */
+  /** Protocol settings. Absent until one is changed. */
   readonly protocols?: Readonly<Partial<Record<MailProtocol, ProtocolSettings>>>;
-  /** Nobody watches its MTA any more; by itself every server's is watched (E-72). */
+  /** Whether MTA monitoring has been turned off. It is on by default for every server (E-72). */
   readonly mtaUnwatched?: boolean;
-  /** Exchange 2000, not upgraded yet; absent = Exchange 2003 (E-77). */
+  /** Set for an Exchange 2000 server that has not been upgraded. Absent for Exchange 2003 (E-77). */
   readonly version?: '2000';
-  /** Whole minutes for which it has run without a domain controller (O-52 to O-57); absent while it has one. */
+  /**
+   * How long the server has run without a domain controller, in whole minutes (O-52 to O-57). Absent if there
+   * is no directory outage.
+   */
   readonly directoryAway?: { readonly minutes: number };
-  /** When the users first had their mail; null until then. From here on they count. */
+  /**
+   * The time at which users first had mailbox access, or null before that. Downtime is counted from this
+   * time.
+   */
   readonly inServiceSince: SimTime | null;
 }

@@ -4,7 +4,7 @@ import { sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { GoExchangeAgent, LicenceTerms, MaintenanceJob } from './world.ts';
 
-/** Changes fields of the agent that a node has. */
+/** Updates fields of a node's GOexchange agent. Throws if the node has no agent. */
 export function patchAgent(
   tx: Tx,
   node: NodeId,
@@ -14,7 +14,7 @@ export function patchAgent(
   tx.patch('node', node, { goexchange: { ...agent, ...change(agent) } });
 }
 
-/** Changes one of its jobs. */
+/** Applies `change` to the named maintenance job on a node. */
 export function patchJob(
   tx: Tx,
   node: NodeId,
@@ -26,7 +26,7 @@ export function patchJob(
   }));
 }
 
-/** Gives a server a licence in place of the one that it had; undefined leaves it none. */
+/** Replaces a node's license, or removes it if `terms` is undefined. */
 export function putLicence(tx: Tx, node: NodeId, terms: LicenceTerms | undefined): void {
   const others = (tx.world.issuedLicences ?? []).filter((licence) => licence.node !== node);
   tx.setIssuedLicences(terms === undefined ? others : [...others, { ...terms, node }]);

@@ -7,41 +7,45 @@ import type { ExchangeVirtualServer, MessageStore } from '../exchange/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import type { IssuedLicence, LicenceProblem, MaintenanceJob, MaintenanceRun, StoreName } from './world.ts';
 
-/** Virtual servers in the Active Groups of a node: all that GOexchange sees there (X-6, GX-43). */
+/**
+ * Lists the EVSs in a node's Active Groups. GOexchange on that node can detect only these servers (X-6,
+ * GX-43).
+ */
 export function activeServers(world: World, node: ComputerNode): readonly ExchangeVirtualServer[] {
   if (!isServing(world, node.id)) return [];
   return builtServers(world).filter(({ group }) => world.entities.group[group]?.owner === node.id);
 }
 
-/** The one that the agent of a node maintains, wherever it is now. */
+/**
+ * Returns the EVS that the node's agent is configured to maintain, whichever node currently owns it (X-1).
+ */
 export function designatedServer(world: World, node: ComputerNode): ExchangeVirtualServer | undefined {
   return node.goexchange === undefined ? undefined : evsNamed(world, node.goexchange.evs);
 }
 
-/** Whether the designated one is on the node, so that there is something to maintain. */
+/** Whether the node currently hosts its designated EVS, which maintenance requires. */
 export function hasDesignatedServer(world: World, node: ComputerNode): boolean {
   const evs = designatedServer(world, node);
   return evs !== undefined && activeServers(world, node).includes(evs);
 }
 
-/** Names of those that are on the node and none of its agent's business. */
+/** Returns the names of the EVSs that the node hosts but its agent does not maintain. */
 export function ignoredServers(world: World, node: ComputerNode): readonly string[] {
   const designated = designatedServer(world, node);
   return activeServers(world, node).flatMap((evs) => (evs === designated ? [] : [evs.name]));
 }
 
-/** The run that is under way on a node. */
+/** Returns the maintenance run in progress on a node, if any. */
 export function runningMaintenance({ goexchange }: ComputerNode): MaintenanceRun | undefined {
   const last = goexchange?.runs.at(-1);
   return last?.result === 'running' ? last : undefined;
 }
 
-/** The job of this name on a node. */
 export function maintenanceJobNamed({ goexchange }: ComputerNode, name: string): MaintenanceJob | undefined {
   return goexchange?.jobs.find((job) => sameName(job.name, name));
 }
 
-/** The stores that a job is about, whether they are there or not. */
+/** Returns the names of the stores that a job targets. A named store may no longer exist. */
 export function storesOfJob(
   evs: ExchangeVirtualServer | undefined,
   { script, only }: Pick<MaintenanceJob, 'script' | 'only'>,
@@ -51,7 +55,7 @@ export function storesOfJob(
   return storesOf(evs).map(({ group, store }) => ({ storageGroup: group.name, store: store.name }));
 }
 
-/** Those of these stores that the virtual server has. */
+/** Resolves store names on an EVS, skipping any that do not exist. */
 export function storesCalled(
   evs: ExchangeVirtualServer | undefined,
   names: readonly StoreName[],
@@ -60,12 +64,15 @@ export function storesCalled(
   return names.flatMap(({ storageGroup, store }) => storeNamed(evs, storageGroup, store)?.store ?? []);
 }
 
-/** The licence that was issued for a server. */
+/** Returns the license issued to a node, if any. */
 export function licenceOf(world: World, { id }: ComputerNode): IssuedLicence | undefined {
   return world.issuedLicences?.find(({ node }) => node === id);
 }
 
-/** Why the agent of a node maintains nothing; null = its licence is good (GX-14, GX-50). */
+/**
+ * Returns the licensing problem that blocks maintenance on a node, or null if its license is valid (GX-14,
+ * GX-50).
+ */
 export function licenceProblem(world: World, node: ComputerNode): LicenceProblem | null {
   const licence = licenceOf(world, node);
   if (licence === undefined) return 'noLicence';

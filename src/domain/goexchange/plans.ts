@@ -9,15 +9,15 @@ import { beginMaintenance } from './runs.ts';
 import { maintenanceCost } from './scripts.ts';
 import type { MaintenanceJob, MaintenancePlan, Repetition } from './world.ts';
 
-/** The engine has no calendar: a month is 30 days [SIM]. */
+/** The engine has no calendar, so a month is always 30 days [SIM]. */
 const daysOf: Readonly<Record<Repetition, number>> = { day: 1, week: 7, month: 30 };
 
-/** So long before a planned run its users are told (GX-24). */
+/** Users are notified this many minutes before a scheduled run (GX-24). */
 const noticeMinutes = 15;
 
 const timerOf = (node: NodeId, job: string): string => `plan:${node}:${job.toLowerCase()}`;
 
-/** Gives a job a plan, or none, and puts its next start into the queue. */
+/** Sets or clears a job's schedule, and queues its next notification and start. */
 export function putPlan(tx: Tx, node: NodeId, job: string, plan: MaintenancePlan | undefined): void {
   const timer = timerOf(node, job);
   tx.cancel('goexchange', timer);
@@ -30,7 +30,7 @@ export function putPlan(tx: Tx, node: NodeId, job: string, plan: MaintenancePlan
   tx.schedule('goexchange', { type: 'START', ...about }, waitMs, timer);
 }
 
-/** The plan with its first start after this instant; undefined where there is none. */
+/** Advances a schedule to its next future start. Returns undefined if there is none. */
 function nextCycle({ world: { now } }: Tx, plan: MaintenancePlan | undefined): MaintenancePlan | undefined {
   if (plan === undefined || plan.nextAt > now) return plan;
   if (plan.every === undefined) return undefined;
@@ -38,14 +38,17 @@ function nextCycle({ world: { now } }: Tx, plan: MaintenancePlan | undefined): M
   return { ...plan, nextAt: after(now, cycleMs - ((now - plan.nextAt) % cycleMs)) };
 }
 
-/** Tells the users of a job that their mail is about to stop (GX-24). */
+/** Notifies the affected users that their mailboxes are about to become unavailable (GX-24). */
 export function giveNotice(tx: Tx, node: ComputerNode, job: MaintenanceJob): void {
   const { users } = maintenanceCost(tx.world, node, job);
   if (users === 0 || !isRunning(tx.world, node.id)) return;
   tx.emit('goexchange.announced', node.id, { node: node.name, job: job.name, users, minutes: noticeMinutes });
 }
 
-/** The time of a job has come. One that cannot begin waits for the next cycle (GX-6); the plan stays whatever comes of it (GX-47). */
+/**
+ * Starts a job at its scheduled time. If the node is down or busy, the job waits for the next cycle (GX-6). A
+ * recurring schedule continues regardless of the result (GX-47).
+ */
 export function startPlanned(tx: Tx, node: ComputerNode, job: MaintenanceJob): void {
   if (isRunning(tx.world, node.id) && runningMaintenance(node) === undefined)
     beginMaintenance(tx, node, job, job.plan?.limitMs);
@@ -56,7 +59,7 @@ export function startPlanned(tx: Tx, node: ComputerNode, job: MaintenanceJob): v
   putPlan(tx, node.id, job.name, nextCycle(tx, job.plan));
 }
 
-/** Plans that came back with the backup of a node are in no queue yet. */
+/** Queues any schedules that have no timer, which happens after a node is restored from backup. */
 export function resumePlans(tx: Tx, node: ComputerNode): void {
   for (const { name, plan } of node.goexchange?.jobs ?? []) {
     if (plan === undefined) continue;

@@ -17,13 +17,19 @@ import {
 import { maintenanceCost } from './scripts.ts';
 import type { MaintenanceJob, MaintenanceResult, MaintenanceScript, StoreName } from './world.ts';
 
-/** The new file wants 110 % of the old one beside it (D-78); what an earlier run left half written is written over. */
+/**
+ * Defragmentation needs free space equal to 110% of the database size (D-78). A partial file from an earlier
+ * run counts as free because it is overwritten.
+ */
 function hasRoom(world: World, store: MessageStore): boolean {
   const disk = diskOfPath(world, store.database);
   return disk !== undefined && (freeMb(world, disk) + (store.halfFileMb ?? 0)) * 10 >= databaseMb(store) * 11;
 }
 
-/** The check of resources: why a script cannot run on these stores now; null = it can (GX-26, GX-47, GX-50). */
+/**
+ * Performs the resource check. Returns the reason that a script cannot run on these stores now, or null if it
+ * can (GX-26, GX-47, GX-50).
+ */
 export function hindrance(
   world: World,
   node: ComputerNode,
@@ -44,7 +50,7 @@ export function hindrance(
   return script === 'preventive' && !stores.every((store) => hasRoom(world, store)) ? 'noRoom' : null;
 }
 
-/** How a job would end if it began now, with so much time. */
+/** Predicts the result of starting a job now, with an optional time limit. */
 export function prospect(
   world: World,
   node: ComputerNode,
@@ -59,13 +65,18 @@ export function prospect(
 const storesInUse = (evs: ExchangeVirtualServer): readonly MessageStore[] =>
   storesOf(evs).flatMap(({ store }) => (store.mailboxes > 0 ? [store] : []));
 
-/** Whether each store with mailboxes has had a whole Preventative Maintenance since instant 0. */
+/**
+ * Whether every store that contains mailboxes has completed Preventative Maintenance since the level started.
+ */
 export function isMaintained(evs: ExchangeVirtualServer): boolean {
   const stores = storesInUse(evs);
   return stores.length > 0 && stores.every(({ maintainedAt = -1 }) => maintainedAt >= 0);
 }
 
-/** Whether each store with mailboxes is in a repeated plan of Preventative Maintenance that would be completed as things are. */
+/**
+ * Whether every store that contains mailboxes is covered by a recurring Preventative Maintenance job that
+ * would currently succeed.
+ */
 export function isMaintenancePlanned(world: World, evs: ExchangeVirtualServer): boolean {
   const covered = rows(world, 'node')
     .filter((node) => designatedServer(world, node) === evs)

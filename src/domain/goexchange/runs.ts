@@ -31,7 +31,7 @@ function patchRun(tx: Tx, node: NodeId, fields: Partial<MaintenanceRun>): void {
   patchAgent(tx, node, ({ runs }) => ({ runs: runs.with(-1, { ...theRun(tx, node), ...fields }) }));
 }
 
-/** Does something to each store of the run that is there. */
+/** Applies `work` to each store in the current run that still exists. */
 function workOnStores(tx: Tx, node: NodeId, work: (before: Worked) => Worked): void {
   const run = theRun(tx, node);
   const stores = run.stores.map((report) => {
@@ -45,12 +45,15 @@ function workOnStores(tx: Tx, node: NodeId, work: (before: Worked) => Worked): v
   patchRun(tx, node, { stores });
 }
 
-/** The same for those that this agent has dismounted: a run that came back with the backup of a node has none. */
+/**
+ * Applies `work` only to the stores that this agent has dismounted. A run restored from a node backup has
+ * none.
+ */
 function workOnHeld(tx: Tx, node: NodeId, work: (before: Worked) => Worked): void {
   workOnStores(tx, node, (before) => (before.store.maintainedBy === node ? work(before) : before));
 }
 
-/** Begins a job (GX-25). The end of each phase is known from here on and goes into the queue. */
+/** Starts a job (GX-25). The end time of every phase is computed and queued up front. */
 export function beginMaintenance(tx: Tx, node: ComputerNode, job: MaintenanceJob, limitMs?: number): void {
   const { world } = tx;
   const evs = designatedServer(world, node);
@@ -79,7 +82,10 @@ export function beginMaintenance(tx: Tx, node: ComputerNode, job: MaintenanceJob
   tx.emit('goexchange.started', node.id, { node: node.name, job: job.name, evs: run.evs });
 }
 
-/** Ends the run of a node: its stores are as they were before, and its report is in the history (GX-32). */
+/**
+ * Ends a node's current run, returns its stores to their previous mount state, and records the result in the
+ * history (GX-32).
+ */
 export function endMaintenance(tx: Tx, node: NodeId, result: MaintenanceResult): void {
   const { job, evs, script } = theRun(tx, node);
   const { now } = tx.world;
@@ -95,14 +101,20 @@ export function endMaintenance(tx: Tx, node: NodeId, result: MaintenanceResult):
   else tx.emit('goexchange.failed', node, { ...data, maintenanceResult: result }, 'warning');
 }
 
-/** From here on the run counts against a single-shot licence (GX-50). The cluster's resources are left alone (GX-28, GX-49). */
+/**
+ * Dismounts the stores for maintenance and uses up one run of a single-shot license (GX-50). Cluster
+ * resources are not affected (GX-28, GX-49).
+ */
 function takeStores(tx: Tx, node: ComputerNode): void {
   const licence = must(licenceOf(tx.world, node));
   if (licence.runs !== undefined) putLicence(tx, node.id, { ...licence, runs: licence.runs - 1 });
   workOnStores(tx, node.id, ({ store, report }) => ({ store: { ...store, maintainedBy: node.id }, report }));
 }
 
-/** A phase is over. What was checked at first is checked again before anything is touched. */
+/**
+ * Completes the current phase, and then starts the next one or ends the run. The initial checks are repeated
+ * before any store is changed.
+ */
 export function finishPhase(tx: Tx, node: ComputerNode): void {
   const { phase, phases, script, stores } = theRun(tx, node.id);
   const problem =
@@ -115,7 +127,10 @@ export function finishPhase(tx: Tx, node: ComputerNode): void {
   else patchRun(tx, node.id, { phase: next.phase });
 }
 
-/** The tools work on files, so they need their node and its disks (D-83). */
+/**
+ * Returns a failure result if the run has lost its node or disks, or null otherwise. The tools need direct
+ * access to the database files (D-83).
+ */
 function lossOf({ world }: Tx, node: ComputerNode, run: MaintenanceRun): MaintenanceResult | null {
   if (!isRunning(world, node.id)) return 'nodeLost';
   if (run.phase === 'check') return null;
@@ -126,7 +141,10 @@ function lossOf({ world }: Tx, node: ComputerNode, run: MaintenanceRun): Mainten
   return hasFiles && hasDesignatedServer(world, node) ? null : 'diskLost';
 }
 
-/** Breaks a run off whose node or disk has gone. Every second torn correction leaves a database that does not mount (GX-48) [SIM]. */
+/**
+ * Aborts a run that has lost its node or a disk. An interrupted error correction has a 50% chance of leaving
+ * each database unmountable (GX-48) [SIM].
+ */
 export function settleRun(tx: Tx, node: ComputerNode): void {
   const run = runningMaintenance(node);
   const loss = run === undefined ? null : lossOf(tx, node, run);

@@ -6,10 +6,10 @@ import type { ComputerNode } from '../windows/world.ts';
 import { designatedServer, storesCalled, storesOfJob } from './agents.ts';
 import type { MaintenanceJob, MaintenancePhase, MaintenanceRun, MaintenanceScript } from './world.ts';
 
-/** The scripts for Exchange 2003, the usual one first (GX-17 to GX-20). */
+/** The maintenance scripts for Exchange 2003, with the most common first (GX-17 to GX-20). */
 export const maintenanceScripts = ['preventive', 'errorCorrection', 'mta', 'report'] as const;
 
-/** How often a plan can come round (GX-6). */
+/** The intervals at which a schedule can repeat (GX-6). */
 export const repetitions = ['day', 'week', 'month'] as const;
 
 const phasesOf: Readonly<Record<MaintenanceScript, readonly MaintenancePhase[]>> = {
@@ -21,7 +21,10 @@ const phasesOf: Readonly<Record<MaintenanceScript, readonly MaintenancePhase[]>>
 
 const modelStoreMb = 20 * 1024;
 
-/** Minutes whatever the size, or for each 20 GB (GX-26 to GX-32; those of `diagnose` and `mta` are [SIM]). */
+/**
+ * Phase durations in minutes, either `fixed` or per 20 GB of data (GX-26 to GX-32). The values for `diagnose`
+ * and `mta` are assumptions [SIM].
+ */
 const takes: Readonly<Record<MaintenancePhase, { readonly fixed?: number; readonly bySize?: number }>> = {
   check: { fixed: 1 },
   services: { fixed: 1 },
@@ -34,7 +37,7 @@ const takes: Readonly<Record<MaintenancePhase, { readonly fixed?: number; readon
   mount: { fixed: 2 },
 };
 
-/** When each phase of a script ends that begins on these stores at an instant. */
+/** Returns the end time of each phase for a script that starts on these stores at `from`. */
 export function maintenancePhases(
   script: MaintenanceScript,
   stores: readonly MessageStore[],
@@ -49,12 +52,12 @@ export function maintenancePhases(
   });
 }
 
-/** When a run ends if nothing comes in between. */
+/** Returns the time at which a run ends if it is not interrupted. */
 export function maintenanceEnd({ phases, startedAt }: Pick<MaintenanceRun, 'phases' | 'startedAt'>): SimTime {
   return phases.at(-1)?.endsAt ?? startedAt;
 }
 
-/** How long a job would take on a node as things are, and how many would have no mail (GX-35). */
+/** Estimates how long a job would take now and how many users would lose mailbox access (GX-35). */
 export function maintenanceCost(
   world: World,
   node: ComputerNode,

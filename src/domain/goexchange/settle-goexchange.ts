@@ -6,7 +6,9 @@ import { maintenanceJobNamed } from './agents.ts';
 import { giveNotice, resumePlans, startPlanned } from './plans.ts';
 import { endMaintenance, finishPhase, settleRun } from './runs.ts';
 
-/** What a change means for the agents. Where none was ever installed it costs nothing. */
+/**
+ * Updates every agent's run and schedules after a change. Returns early if GOexchange was never installed.
+ */
 export function settleGoExchange(tx: Tx): void {
   if (tx.world.issuedLicences === undefined) return;
   for (const node of rows(tx.world, 'node')) {
@@ -15,7 +17,10 @@ export function settleGoExchange(tx: Tx): void {
   }
 }
 
-/** An instant that a run or a plan has waited for. A plan may have gone with the disk of its node since. */
+/**
+ * Handles a timer event for a run or schedule. Ignores a schedule that no longer exists, for example after a
+ * system disk failure.
+ */
 export function onGoExchange(tx: Tx, event: QueuedEvent): void {
   const node = tx.find('node', event.node as NodeId);
   if (node === undefined) return;

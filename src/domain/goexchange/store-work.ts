@@ -3,23 +3,31 @@ import { databaseMb } from '../exchange/stores.ts';
 import type { MessageStore } from '../exchange/world.ts';
 import type { MaintenancePass, MaintenancePhase, StoreReport } from './world.ts';
 
-/** A store and what the report says of it: work changes both. */
+/** A store and its entry in the run report. Maintenance phases update them together. */
 export interface Worked {
   readonly store: MessageStore;
   readonly report: StoreReport;
 }
 
-/** Room that holds nothing in a database that was never written anew: 15 % [SIM]. */
+/**
+ * Returns the unused space in a database: 15% of its size, unless it is empty or has been defragmented [SIM].
+ */
 export const unusedMb = (store: MessageStore): number =>
   store.defragmented === true || store.mailboxes === 0 ? 0 : Math.trunc((databaseMb(store) * 15) / 100);
 
-/** One for each GB and month since the last correction, three months at most; many after a torn one [SIM]. */
+/**
+ * A database accumulates one error per GB per month since its last correction, for up to three months. Damage
+ * from an interrupted correction adds 200 [SIM].
+ */
 function errorsIn(store: MessageStore, now: SimTime): number {
   const days = store.correctedAt === undefined ? 90 : Math.min(90, (now - store.correctedAt) / hours(24));
   return Math.trunc((databaseMb(store) * days) / (1024 * 30)) + (store.damaged === true ? 200 : 0);
 }
 
-/** Passes until one finds nothing (GX-29); what a pass corrects uncovers an eighth as much [SIM]. */
+/**
+ * Repeats passes until one finds no errors (GX-29). Each pass finds one-eighth as many as the previous pass
+ * corrected [SIM].
+ */
 function passesOver(phase: MaintenancePhase, errors: number): readonly MaintenancePass[] {
   const corrections = phase === 'diagnose' ? 0 : errors;
   const pass = { phase, errors, warnings: Math.trunc((errors * 5) / 2), corrections };
@@ -30,7 +38,7 @@ function withPasses(report: StoreReport, phase: MaintenancePhase, errors: number
   return { ...report, passes: [...report.passes, ...passesOver(phase, errors)] };
 }
 
-/** What a phase has done to a store once it is over. */
+/** The changes that each phase applies to a store and its report when the phase completes. */
 export const phaseWork: Readonly<
   Partial<Record<MaintenancePhase, (before: Worked, now: SimTime) => Worked>>
 > = {
@@ -45,25 +53,30 @@ export const phaseWork: Readonly<
       report: withPasses(report, 'correct', errorsIn(store, now)),
     };
   },
-  // GX-30: only now does the new file take the place of the old one.
+  // GX-30: The new file replaces the old one only when the phase completes.
   defragment({ store: { halfFileMb: _half, ...old }, report }) {
     const store = { ...old, defragmented: true, extraMb: (old.extraMb ?? 0) - unusedMb(old) };
     return { store, report: { ...report, afterMb: databaseMb(store) } };
   },
-  // GX-31: writing it anew uncovers more.
+  // GX-31: Rebuilding the database exposes more errors.
   correctAgain: ({ store, report }) => ({
     store,
     report: withPasses(report, 'correctAgain', Math.trunc((report.passes[0]?.errors ?? 0) / 5)),
   }),
 };
 
-/** GX-48: the old database is whole, and so much of the new one, 0 to 1, lies beside it. */
+/**
+ * Records an interrupted defragmentation, which leaves a partial file next to the intact database (GX-48).
+ * `fraction` is the progress from 0 to 1.
+ */
 export function withHalfFile({ store, report }: Worked, part: number): Worked {
   const halfFileMb = Math.ceil((databaseMb(store) - unusedMb(store)) * part);
   return { store: { ...store, halfFileMb }, report: { ...report, left: 'halfFile' } };
 }
 
-/** GX-48: a correction was writing into the database itself. */
+/**
+ * Marks a store as damaged by an interrupted error correction, which modifies the database in place (GX-48).
+ */
 export function withDamage({ store, report }: Worked): Worked {
   return { store: { ...store, damaged: true }, report: { ...report, left: 'damage' } };
 }

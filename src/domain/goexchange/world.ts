@@ -1,13 +1,13 @@
 import type { SimTime } from '#kernel';
 import type { NodeId } from '../core/ids.ts';
 
-/** What a job does to its stores (GX-17 to GX-20). */
+/** The kind of maintenance that a job performs (GX-17 to GX-20). */
 export type MaintenanceScript = 'preventive' | 'errorCorrection' | 'mta' | 'report';
 
-/** How often a plan comes round (GX-6). */
+/** The interval at which a schedule repeats (GX-6). */
 export type Repetition = 'day' | 'week' | 'month';
 
-/** A step of a run (GX-26 to GX-32). */
+/** A phase of a maintenance run (GX-26 to GX-32). */
 export type MaintenancePhase =
   | 'check'
   | 'services'
@@ -19,7 +19,7 @@ export type MaintenancePhase =
   | 'mta'
   | 'mount';
 
-/** How a run stands, or why it ended (GX-39). */
+/** The status of a run: running, completed, or the reason that it failed (GX-39). */
 export type MaintenanceResult =
   | 'running'
   | 'completed'
@@ -34,36 +34,36 @@ export type MaintenanceResult =
   | 'nodeLost'
   | 'diskLost';
 
-/** Why an agent is in demo mode (GX-14, GX-50). */
+/** The reason that an agent is in demo mode (GX-14, GX-50). */
 export type LicenceProblem = 'noLicence' | 'tooManyMailboxes' | 'runsUsedUp';
 
-/** A store of the designated virtual server, by name. */
+/** Identifies a store on the designated EVS by name. */
 export interface StoreName {
   readonly storageGroup: string;
   readonly store: string;
 }
 
-/** When a job runs (GX-6). */
+/** The schedule of a maintenance job (GX-6). */
 export interface MaintenancePlan {
   readonly nextAt: SimTime;
-  /** Absent = once. */
+  /** If absent, the job runs once. */
   readonly every?: Repetition;
-  /** So long after its start a run is cancelled; absent = never. */
+  /** The maximum duration before a run is canceled. If absent, there is no limit. */
   readonly limitMs?: number;
 }
 
-/** What is to be done, and to what (GX-5). */
+/** A named combination of a maintenance script and its target stores (GX-5). */
 export interface MaintenanceJob {
   readonly name: string;
   readonly script: MaintenanceScript;
-  /** Absent = all stores of whichever virtual server is designated when it runs. */
+  /** The store to maintain. Defaults to all stores on the EVS that is designated when the job runs. */
   readonly only?: StoreName;
   readonly plan?: MaintenancePlan;
-  /** The last start of its plan that could not take place; absent once it has run again. */
+  /** The time of the last missed scheduled start. Cleared when the job next runs. */
   readonly missedAt?: SimTime;
 }
 
-/** What one pass over a database has found (GX-29, GX-31). */
+/** The findings of one pass over a database (GX-29, GX-31). */
 export interface MaintenancePass {
   readonly phase: MaintenancePhase;
   readonly errors: number;
@@ -71,37 +71,40 @@ export interface MaintenancePass {
   readonly corrections: number;
 }
 
-/** What a run has done to one store (GX-39). */
+/** The results of a run for one store (GX-39). */
 export interface StoreReport extends StoreName {
   readonly beforeMb: number;
   readonly afterMb: number;
-  /** Room in the file that held nothing when the run began. */
+  /** The unused space in the database when the run started. */
   readonly unusedMb: number;
   readonly passes: readonly MaintenancePass[];
-  /** What stayed behind when the disk was torn away (GX-48). */
+  /** The result of losing disk access during the run: a partial file or a damaged database (GX-48). */
   readonly left?: 'halfFile' | 'damage';
 }
 
-/** One run of a job: under way, or its report in the history. */
+/** One execution of a job, either in progress or recorded in the history. */
 export interface MaintenanceRun {
   readonly job: string;
   readonly script: MaintenanceScript;
   readonly evs: string;
-  /** Other virtual servers that were on the node at its start. */
+  /** The other EVSs that the node hosted when the run started. */
   readonly ignored: readonly string[];
   readonly startedAt: SimTime;
-  /** All of them, worked out at the start. */
+  /** All phases and their end times, computed when the run starts. */
   readonly phases: readonly { readonly phase: MaintenancePhase; readonly endsAt: SimTime }[];
-  /** Where it is, or where it ended. */
+  /** The current phase, or the phase in which the run ended. */
   readonly phase: MaintenancePhase;
   readonly stores: readonly StoreReport[];
   readonly result: MaintenanceResult;
   readonly endedAt?: SimTime;
 }
 
-/** GOexchange Server on the local disk of a node; it shares nothing with that of another (GX-2, GX-46). */
+/**
+ * A GOexchange Server installation on a node's local disk. Agents on different nodes share no state (GX-2,
+ * GX-46).
+ */
 export interface GoExchangeAgent {
-  /** Name of the one virtual server that it maintains. */
+  /** The name of the only EVS that this agent maintains. */
   readonly evs: string;
   readonly jobs: readonly MaintenanceJob[];
   /** Oldest first; only the last can be running. */
@@ -110,24 +113,27 @@ export interface GoExchangeAgent {
 
 declare module '../windows/world.ts' {
   interface ComputerNode {
-    /** GOexchange Server; absent where it is not installed (GX-2). */
+    /** Absent if GOexchange Server is not installed (GX-2). */
     readonly goexchange?: GoExchangeAgent;
   }
 }
 
-/** What a licence allows (GX-50). */
+/** The limits of a license (GX-50). */
 export interface LicenceTerms {
   readonly mailboxes: number;
-  /** Of a single-shot licence: the runs that are left. */
+  /** The number of runs remaining. Set only for a single-shot license. */
   readonly runs?: number;
 }
 
-/** A licence as its maker has issued it: it outlives the program and the disk of its server (GX-51). */
+/**
+ * A license that the vendor has issued to a node. It survives uninstallation and the loss of the system disk
+ * (GX-51).
+ */
 export interface IssuedLicence extends LicenceTerms {
   readonly node: NodeId;
 }
 
-/** The licences that a house has bought, all alike. */
+/** The licenses that the company has purchased. All have the same terms. */
 export interface BoughtLicences extends LicenceTerms {
   readonly licences: number;
 }

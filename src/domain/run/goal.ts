@@ -2,7 +2,7 @@ import type { SimTime } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
 import type { FaultKinds } from './faults/fault-kinds.ts';
 
-/** A statement about the world that a level can ask for or wait for; evaluated by `predicates/`. */
+/** A condition on the world that a level uses as an objective or trigger. Evaluated in `predicates.ts`. */
 export type Predicate =
   | { readonly kind: 'clusterFormed'; readonly nodes: number }
   | { readonly kind: 'resourceTypeOnline'; readonly resourceType: string }
@@ -10,9 +10,9 @@ export type Predicate =
   | { readonly kind: 'evsOnline'; readonly count: number }
   | { readonly kind: 'everyoneServed' }
   | { readonly kind: 'shiftOver' }
-  /** `on`: names of the nodes on which it may be; anywhere without it. */
+  /** `on` lists the acceptable owner nodes by name. If it is absent, any node is acceptable. */
   | { readonly kind: 'groupOnline'; readonly group: string; readonly on?: readonly string[] | undefined }
-  /** All of them are online, and with `atMost` no node carries more than so many of them (T-7, T-8, T-13). */
+  /** All the groups are online. `atMost` limits how many of them one node can host (T-7, T-8, T-13). */
   | {
       readonly kind: 'groupsOnline';
       readonly groups: readonly string[];
@@ -21,53 +21,57 @@ export type Predicate =
   | { readonly kind: 'evsRemoved'; readonly evs: string }
   | { readonly kind: 'exchangeRemoved'; readonly node: string }
   | { readonly kind: 'nodeEvicted'; readonly node: string }
-  /** Complete sets for Automated System Recovery, floppy included, of so many members (A-1). */
+  /** At least `nodes` members have a complete ASR backup set, including the floppy disk (A-1). */
   | { readonly kind: 'nodesBackedUp'; readonly nodes: number }
   | { readonly kind: 'faultSurvived'; readonly fault: string }
-  /** It has struck and is gone for good; a good turn of one that comes and goes is not enough. */
+  /** The fault has occurred and is permanently resolved. A dormant intermittent fault does not count. */
   | { readonly kind: 'faultMended'; readonly fault: string }
   | { readonly kind: 'redundancyRestored' }
-  /** The group may go back to its preferred owner again, and rests where it is (P-3, A-7). */
+  /** Failback is enabled for the group, and the group is online and not about to move (P-3, A-7). */
   | { readonly kind: 'failbackAllowed'; readonly group: string }
-  /** So many mailboxes are on this Exchange server. */
+  /** The EVS hosts at least this many mailboxes. */
   | { readonly kind: 'mailboxesOn'; readonly evs: string; readonly atLeast: number }
-  /** It has a storage group with a mounted mailbox store whose logs share no disk with its databases (A-37). */
+  /**
+   * The EVS has a mounted mailbox store in a storage group whose logs and databases are on separate disks
+   * (A-37).
+   */
   | { readonly kind: 'separateStorageGroup'; readonly evs: string }
-  /** GOexchange has completed a Preventative Maintenance of each of its stores with mailboxes (GX-17). */
+  /** GOexchange has completed Preventative Maintenance on every store that contains mailboxes (GX-17). */
   | { readonly kind: 'storesMaintained'; readonly evs: string }
-  /** A repeated plan would do so, with the virtual server where it is now (X-7). */
+  /** Recurring jobs would maintain all stores that contain mailboxes, given the EVS's current node (X-7). */
   | { readonly kind: 'maintenancePlanned'; readonly evs: string }
-  /** Monitoring and Status shows it as available (E-72). */
+  /** Monitoring and Status shows the EVS as available (E-72). */
   | { readonly kind: 'serverAvailable'; readonly evs: string };
 
-/** The kinds of predicate. */
 export type PredicateKind = Predicate['kind'];
 
-/** One objective of the level. */
 export interface Objective {
   readonly id: string;
   readonly predicate: Predicate;
   /** Objectives that must be met first. */
   readonly after: readonly string[];
-  /** When it was met; null while it is open. Met is met: a later failure costs score, not the objective. */
+  /**
+   * The time at which the objective was met, or null. A later failure adds downtime but does not reopen the
+   * objective.
+   */
   readonly metAt: SimTime | null;
 }
 
-/** What the run is for and how it stands. */
+/** The objectives, deadline and outcome of a run. */
 export interface Goal {
   readonly objectives: readonly Objective[];
-  /** The run is lost when it is not won by then. */
+  /** The run fails if the objectives are not met by this time. */
   readonly deadlineMs: number;
   readonly outcome: 'running' | 'won' | 'lost';
   readonly endedAt: SimTime | null;
-  /** Deeds whose condition has not come true yet; absent in a level without colleagues. */
+  /** The colleague actions that have not been triggered yet. Absent if the level has none. */
   readonly colleagues?: readonly ColleagueDeed[];
 }
 
-/** Kinds of fault that the engine can inject. */
+/** The fault kinds that the engine can inject. */
 export type FaultKind = keyof FaultKinds & string;
 
-/** What a fault hits. `ownerOfEvs` and `ownerOfGroup` are resolved when it strikes. */
+/** The target of a fault. `ownerOfEvs` and `ownerOfGroup` are resolved when the fault occurs. */
 export type FaultTarget =
   | { readonly kind: 'node'; readonly node: string }
   | { readonly kind: 'ownerOfEvs' }
@@ -77,46 +81,48 @@ export type FaultTarget =
   | { readonly kind: 'disk'; readonly letter: string }
   | { readonly kind: 'resource'; readonly resource: string; readonly seenBy?: 'looksAlive' | 'isAlive' }
   | { readonly kind: 'network'; readonly network: string; readonly between?: readonly (readonly string[])[] }
-  /** `takesMs`: how long the logs take that are still to be replayed. */
+  /** `takesMs` is the time needed to replay the outstanding transaction logs. */
   | { readonly kind: 'evs'; readonly evs: string; readonly takesMs?: number }
-  /** The one thing of its kind: the quorum, DNS, the directory. */
+  /** A cluster-wide target that needs no name: the quorum, DNS or Active Directory. */
   | { readonly kind: 'cluster' };
 
-/** Something that a level plans. The instant is drawn from the seed when its condition becomes true. */
+/**
+ * The trigger for a planned fault or action. When its condition becomes true, a seeded random delay starts.
+ */
 export interface Planned {
-  /** Null: counted from the start. */
+  /** The trigger condition. If null, the delay starts when the run starts. */
   readonly when: Predicate | null;
-  /** Drawn between these two, inclusive, in ms after the condition. */
+  /** The inclusive range from which the delay is drawn, in ms. */
   readonly delayMs: readonly [number, number];
 }
 
-/** What somebody else is going to do in the room, right or wrong (O-59). */
+/** A scripted command that a colleague issues during the run. It may be a mistake (O-59). */
 export interface ColleagueDeed extends Planned {
   readonly id: FaultId;
-  /** Any command; only the engine knows them all. */
+  /** Typed loosely because the full `Command` union is defined in the engine layer. */
   readonly command: { readonly type: string };
 }
 
-/** How a fault comes and goes, bad first (K-51, W-21). */
+/** The cycle of an intermittent fault, which fails for `badMs` and then works for `goodMs` (K-51, W-21). */
 export interface Flapping {
   readonly badMs: number;
   readonly goodMs: number;
-  /** It is over by itself after so many bad turns; absent: not before somebody mends it. */
+  /** The fault clears after this many failure periods. If absent, it repeats until it is repaired. */
   readonly times?: number;
 }
 
-/** A fault that the level plans. */
+/** A fault that a level schedules, with its current state. */
 export interface PlannedFault extends Planned {
   readonly id: FaultId;
   readonly faultKind: FaultKind;
   readonly target: FaultTarget;
-  /** Absent: it stays. */
+  /** Absent if the fault is continuous. */
   readonly flapping?: Flapping;
-  /** `resting`: a fault that comes and goes is between two bad turns. */
+  /** `resting` means that an intermittent fault is between two failure periods. */
   readonly state: 'waiting' | 'scheduled' | 'active' | 'resting' | 'healed';
-  /** It struck a while ago: what it does has been felt by now. */
+  /** Whether enough time has passed since the fault occurred for its effects to appear. */
   readonly felt?: boolean;
   readonly strikesAt: SimTime | null;
-  /** What it hit, once it struck: the node's or device's name. */
+  /** The name of the affected object, such as a node or device. Null until the fault occurs. */
   readonly hit: string | null;
 }

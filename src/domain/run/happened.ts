@@ -1,15 +1,15 @@
 import { groupNamed, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 
-/** What became of a planned fault in this run, by the names that people see. */
+/** The outcome of a planned fault, expressed with display names. */
 export interface Happened {
-  /** What it hit; null before it has struck. */
+  /** The name of the affected object, or null if the fault has not occurred. */
   readonly hit: string | null;
-  /** The node that took the mail over; null while there is none. */
+  /** The node that took over the EVS, or null if none has. */
   readonly taker: string | null;
 }
 
-/** Looks up a fault of the level by its id. */
+/** Returns the outcome of the planned fault that has this ID in the level. */
 export function happened(world: World, fault: string): Happened {
   const row = world.entities.fault[`fault:${fault}`];
   const hit = row?.hit ?? null;
@@ -19,7 +19,7 @@ export function happened(world: World, fault: string): Happened {
   let taker: string | null = null;
   for (const event of world.events) {
     if (event.at <= strikesAt) continue;
-    // Whoever tried before and could not has not taken it.
+    // Use the last node that tried before access was restored, because any earlier attempts failed.
     if (event.type === 'users.restored') break;
     if (event.type !== 'group.bringingOnline' || event.data.node === hit) continue;
     if (mailGroups.has(groupNamed(world, event.data.group)?.id ?? 'grp:')) taker = event.data.node;

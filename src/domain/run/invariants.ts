@@ -12,13 +12,13 @@ import { diskHolders } from '../windows/storage.ts';
 
 type Check = (world: World) => readonly string[];
 
-/** G-7: each group has one owner, and that is a node of the cluster. */
+/** G-7: Every group is owned by a cluster member. */
 const groupOwners: Check = (world) =>
   rows(world, 'group')
     .filter((group) => world.entities.node[group.owner]?.clusterMember !== true)
-    .map((group) => `group ${group.name} belongs to no node of the cluster`);
+    .map((group) => `group ${group.name} is not owned by a cluster member`);
 
-/** Q-13, W-27: one node holds the quorum device, it is a node of the cluster, and nobody else has its disk online. */
+/** Q-13, W-27: The quorum owner is a cluster member, and no other node has the quorum disk online. */
 const quorumOwners: Check = (world) => {
   const owner = quorumOwner(world);
   const resource = quorumResource(world);
@@ -26,44 +26,50 @@ const quorumOwners: Check = (world) => {
   const found =
     owner === null || world.entities.node[owner]?.clusterMember === true
       ? []
-      : [`the quorum belongs to ${owner}, which is no node of the cluster`];
+      : [`quorum owner ${owner} is not a cluster member`];
   const elsewhere =
-    !withoutQuorum(world) && // Q-41: there the disk may be brought online by hand
+    !withoutQuorum(world) && // Q-41: with /fixquorum, the disk can be brought online manually
     resource !== undefined &&
     user !== undefined &&
     user !== owner &&
     resourceState(world, resource.id) === 'Online' &&
     isActive(world, user);
-  return elsewhere ? [...found, `${owner ?? 'nobody'} has the quorum, ${user} has its disk online`] : found;
+  return elsewhere
+    ? [...found, `${owner ?? 'no node'} owns the quorum, but ${user} has its disk online`]
+    : found;
 };
 
-/** W-26: a node whose Cluster service works is a member like the others; there is no second cluster beside the first. */
+/**
+ * W-26: Every node with an active Cluster service is in the agreed membership, so there is no split brain.
+ */
 const oneCluster: Check = (world) => {
   const agreed = agreedMembers(world);
   return rows(world, 'node')
     .filter((node) => isActive(world, node.id) && !agreed.includes(node.id))
-    .map((node) => `${node.name} works as a node without being a member`);
+    .map((node) => `${node.name} has an active Cluster service but is not a member`);
 };
 
-/** R-20, N-3: online only with its dependencies online and its node a member. */
+/** R-20, N-3: A resource is online only if its dependencies are online and its owner is a member. */
 const onlineResources: Check = (world) =>
   rows(world, 'resource').flatMap((resource) => {
     if (resourceState(world, resource.id) !== 'Online') return [];
     const owner = world.entities.group[resource.group]?.owner;
     const late = resource.dependsOn.filter((id) => resourceState(world, id) !== 'Online');
     const found = late.map(
-      (id) => `${resource.name} is online without ${world.entities.resource[id]?.name ?? id}`,
+      (id) => `${resource.name} is online without its dependency ${world.entities.resource[id]?.name ?? id}`,
     );
     return owner !== undefined && agreedMembers(world).includes(owner)
       ? found
-      : [...found, `${resource.name} is online on a node that is no member`];
+      : [...found, `${resource.name} is online on a node that is not a member`];
   });
 
-/** Whether it has been online since it was last brought there; what failed on its way has nothing to be stopped. */
+/**
+ * Whether the resource came online on its last attempt. If it failed while starting, it has nothing to stop.
+ */
 const hasRun = (world: World, id: ResourceId): boolean =>
   world.charts[`resource:${id}`]?.context.onlineSince != null;
 
-/** R-20: what stops in order stops after all that depends on it. */
+/** R-20: In a clean shutdown, a resource stops only after all its dependents have stopped. */
 const stoppingOrder: Check = (world) =>
   rows(world, 'resource')
     .filter(({ id }) => resourceState(world, id) === 'Offline Pending' && hasRun(world, id))
@@ -71,11 +77,12 @@ const stoppingOrder: Check = (world) =>
       resource.dependsOn
         .filter((id) => ['Offline', 'Online Pending'].includes(resourceState(world, id)))
         .map(
-          (id) => `${resource.name} still stops, ${world.entities.resource[id]?.name ?? id} no longer runs`,
+          (id) =>
+            `${resource.name} is still stopping, but ${world.entities.resource[id]?.name ?? id} has stopped`,
         ),
     );
 
-/** R-21: a resource and its dependencies share a group. */
+/** R-21: A resource and its dependencies are in the same group. */
 const sameGroup: Check = (world) =>
   rows(world, 'resource').flatMap((resource) =>
     resource.dependsOn
@@ -83,38 +90,49 @@ const sameGroup: Check = (world) =>
       .map((id) => `${resource.name} depends on ${id} in another group`),
   );
 
-/** L-41: a cluster disk is mounted on one node at the most, and is one resource only. */
+/** L-41: A cluster disk belongs to only one resource and is mounted on at most one node. */
 const disks: Check = (world) =>
   rows(world, 'disk').flatMap((disk) => {
     const resources = rows(world, 'resource').filter((resource) => resource.parameters.disk === disk.id);
-    const found = resources.length > 1 ? [`disk ${disk.number} is ${resources.length} resources`] : [];
+    const found =
+      resources.length > 1 ? [`disk ${disk.number} belongs to ${resources.length} resources`] : [];
     const holders = resources.length > 0 ? diskHolders(world, disk.id) : [];
     return holders.length > 1
       ? [...found, `disk ${disk.number} is mounted on ${holders.join(' and ')}`]
       : found;
   });
 
-/** R-27, R-59: the quorum holds one copy at the most of a key, and none that goes along with no resource. */
+/** R-27, R-59: Each registry checkpoint in the quorum is unique and belongs to an existing resource. */
 const checkpointCopies: Check = (world) => {
   const copies = world.cluster?.checkpointCopies ?? [];
   return copies.flatMap(({ resource, key }, index) => {
     const known = world.entities.resource[resource]?.checkpoints?.includes(key) === true;
     const twice = copies.slice(0, index).some((copy) => copy.resource === resource && copy.key === key);
-    return known && !twice ? [] : [`copy of ${key} for ${resource} is ${known ? 'there twice' : 'nobody’s'}`];
+    return known && !twice
+      ? []
+      : [`checkpoint ${key} for ${resource} is ${known ? 'duplicated' : 'orphaned'}`];
   });
 };
 
-/** L-5, L-7: a server's users are those who have a mailbox in its stores, and it has no more stores than it may. */
+/**
+ * L-5, L-7: A server's user count equals its mailbox count, and it is within the storage group and store
+ * limits.
+ */
 const stores: Check = (world) =>
   rows(world, 'evs').flatMap((evs) => [
-    ...(mailboxesOf(evs) === evs.users ? [] : [`${evs.name} has ${evs.users} users and other mailboxes`]),
+    ...(mailboxesOf(evs) === evs.users
+      ? []
+      : [`${evs.name} has ${evs.users} users but a different mailbox count`]),
     ...(evs.storageGroups.length <= storageGroupLimit ? [] : [`${evs.name} has too many storage groups`]),
     ...evs.storageGroups
       .filter((group) => group.stores.length > storesPerGroupLimit)
-      .map((group) => `${group.name} of ${evs.name} has too many stores`),
+      .map((group) => `${group.name} on ${evs.name} has too many stores`),
   ]);
 
-/** GX-28, GX-48: GOexchange keeps a store dismounted only during a run, on the node that has its virtual server. */
+/**
+ * GX-28, GX-48: GOexchange keeps a store dismounted only while a job is running on the node that owns its
+ * EVS.
+ */
 const maintenance: Check = (world) =>
   rows(world, 'evs').flatMap((evs) =>
     storesOf(evs).flatMap(({ store: { name, maintainedBy } }) => {
@@ -123,42 +141,49 @@ const maintenance: Check = (world) =>
       const runs = node !== undefined && runningMaintenance(node)?.evs === evs.name;
       return runs && world.entities.group[evs.group]?.owner === maintainedBy
         ? []
-        : [`${name} is kept dismounted by ${maintainedBy}, which does not work on it`];
+        : [`${name} is kept dismounted by ${maintainedBy}, which is not maintaining it`];
     }),
   );
 
-/** One plug a port. */
+/** Each port has at most one cable. */
 const plugs: Check = (world) => {
   const ends = rows(world, 'cable').flatMap((cable) => [cable.from, cable.to]);
   const unclaimed = new Set(ends);
-  return ends.filter((port) => !unclaimed.delete(port)).map((port) => `port ${port} has two plugs`);
+  return ends.filter((port) => !unclaimed.delete(port)).map((port) => `port ${port} has more than one cable`);
 };
 
-/** The account's stretches never overlap for an EVS, run forwards, and are whole numbers. */
+/**
+ * The ledger intervals of an EVS never overlap, never have a negative duration, and have integer downtime.
+ */
 const ledger: Check = (world) => {
   const found: string[] = [];
   for (const evs of rows(world, 'evs')) {
     const open = world.ledger.open[evs.id];
     const since = evs.inServiceSince ?? 0;
-    // What ended before belongs to a server of the same name that was removed (E-69).
+    // Earlier intervals belong to a removed server that had the same name (E-69).
     const closed = world.ledger.entries.filter((entry) => entry.evs === evs.id && entry.to > since);
     let last = since;
     for (const entry of [...closed, ...(open === undefined ? [] : [{ ...open, to: world.now }])]) {
       if (entry.from < last || entry.to < entry.from)
-        found.push(`ledger of ${evs.name} overlaps at ${entry.from}`);
+        found.push(`ledger intervals for ${evs.name} overlap at ${entry.from}`);
       if (!Number.isInteger(countedIn(entry) * (entry.to - entry.from)))
-        found.push(`ledger of ${evs.name} has fractions`);
+        found.push(`downtime for ${evs.name} is not an integer`);
       last = entry.to;
     }
   }
-  return lostUserMs(world) >= 0 ? found : [...found, 'lost user time is negative'];
+  return lostUserMs(world) >= 0 ? found : [...found, 'total downtime is negative'];
 };
 
-/** Nothing in the queue lies in the past. */
+/** No queued event is scheduled in the past. */
 const queue: Check = (world) =>
-  world.queue.filter((item) => item.at < world.now).map((item) => `${item.to} waits in the past`);
+  world.queue
+    .filter((item) => item.at < world.now)
+    .map((item) => `an event for ${item.to} is scheduled in the past`);
 
-/** Everything that must be true at the end of each instant. Empty when all is well. */
+/**
+ * Checks the invariants that must hold after all events at a timestamp are delivered. Returns one message per
+ * violation.
+ */
 export function checkInvariants(world: World): readonly string[] {
   return [
     groupOwners,

@@ -5,7 +5,7 @@ import { riskReasons } from './risk.ts';
 import type { WeaknessId } from './weaknesses/weakness.ts';
 import { weaknesses } from './weaknesses/weaknesses.ts';
 
-/** What a weakness puts at risk; null for a setting that the objective of redundancy does not ask about. */
+/** The risk that each weakness causes, or null if the weakness does not affect the redundancy objective. */
 const risks: Readonly<Record<WeaknessId, RiskReason | null>> = {
   nodePaused: 'node',
   nodeOff: 'node',
@@ -22,19 +22,21 @@ const risks: Readonly<Record<WeaknessId, RiskReason | null>> = {
   failbackAtOnce: null,
 };
 
-/** All that keeps the room from being redundant, one entry for each thing to mend. */
+/** Lists the redundancy gaps, with one entry per required fix. */
 const lacking = keptWith((world: World): readonly string[] => {
   const reasons = riskReasons(world);
   const found = weaknesses(world).filter(({ weakness }) => {
     const risk = risks[weakness];
     return risk !== null && reasons.includes(risk);
   });
-  // What no weakness explains is to be mended all the same.
+  // A risk that has no matching weakness also counts as a gap.
   const unexplained = reasons.filter((reason) => !found.some(({ weakness }) => risks[weakness] === reason));
   return [...found.map(({ weakness, subject }) => `${weakness} ${subject}`), ...unexplained];
 });
 
-/** How many of the things are mended that were lacking then or are now. */
+/**
+ * Counts the redundancy gaps found in either world (`wanted`) and how many of them are now fixed (`done`).
+ */
 export function mendedSince(before: World, now: World): { readonly done: number; readonly wanted: number } {
   const open = lacking(now);
   const wanted = new Set([...lacking(before), ...open]).size;

@@ -2,58 +2,58 @@ import type { SimTime } from '#kernel';
 import type { Cause } from '../core/domain-event.ts';
 import type { EvsId } from '../core/ids.ts';
 
-/** What a stretch without mail is put down to. */
+/** The category to which an interval of downtime is attributed. */
 export type LossKind =
-  /** The fault struck and nothing has noticed it yet (W-5, W-6, R-38). */
+  /** A fault has occurred but has not been detected yet (W-5, W-6, R-38). */
   | 'detection'
-  /** The cluster is at work: regroup, arbitration, restart, failover. */
+  /** The cluster is recovering through a regroup, arbitration, restart or failover. */
   | 'failover'
-  /** The cluster has given up or can do nothing; the trainee has not acted yet. */
+  /** The cluster cannot recover automatically, and the trainee has not acted yet. */
   | 'diagnosis'
-  /** The trainee has begun to change things and the users still wait. */
+  /** The trainee has started a repair, but access has not been restored yet. */
   | 'repair'
-  /** The trainee's own command took the mail away. */
+  /** The trainee's own command caused the outage. */
   | 'ownAction';
 
-/** A closed stretch: users × ms without mail, put down to one kind and one cause. Stretches of an EVS never overlap. */
+/** A completed interval of downtime with a single kind and cause. The intervals of an EVS never overlap. */
 export interface LossEntry {
   readonly evs: EvsId;
   readonly from: SimTime;
   readonly to: SimTime;
   readonly users: number;
-  /** For how many users the stretch counts, where that is not everybody's whole mail; absent = `users`. */
+  /** The weighted user count, if some users lost only part of their service. Defaults to `users`. */
   readonly counted?: number;
   readonly kind: LossKind;
   readonly cause: Cause;
 }
 
-/** What is missing while users still have mail (time at risk). */
+/** An area that lacks redundancy and therefore adds to the time at risk. */
 export type RiskReason = 'node' | 'path' | 'network' | 'power' | 'quorum' | 'load';
 
-/** An outage that is going on. */
+/** The current interval of an ongoing outage. */
 export interface OpenLoss {
   readonly from: SimTime;
   readonly kind: LossKind;
   readonly cause: Cause;
-  /** People who cannot reach their mailboxes; 0 while only mail from outside waits. */
+  /** The number of users who cannot access their mailboxes. It is 0 if inbound mail is merely delayed. */
   readonly users: number;
-  /** For how many users it counts; absent = `users`. */
+  /** The weighted user count. Defaults to `users`. */
   readonly counted?: number;
-  /** Start of the whole outage, over all kinds. */
+  /** The start of the whole outage, including its earlier intervals. */
   readonly began: SimTime;
-  /** Only mailboxes that are being moved: planned, one user after the other, no outage of the server. */
+  /** Whether the downtime is due only to planned mailbox moves rather than a server outage. */
   readonly moving?: boolean;
 }
 
-/** The account of the run. Integers only: user-ms and ms. */
+/** The record of a run's downtime and time at risk. All amounts are integers, in user-ms or ms. */
 export interface Ledger {
   readonly entries: readonly LossEntry[];
   readonly open: Readonly<Record<EvsId, OpenLoss>>;
   readonly riskMs: number;
-  /** Since when the time at risk runs; null while nothing is at risk or users are without mail. */
+  /** The start of the current period at risk. Null if there is no risk or an outage is in progress. */
   readonly riskSince: SimTime | null;
-  /** What is known to be missing; during an outage what was missing before it. */
+  /** The current risks. During an outage, this holds the risks from before the outage. */
   readonly riskReasons: readonly RiskReason[];
-  /** Mail that had been delivered is gone for good; absent while none is. */
+  /** Set if delivered mail has been permanently lost. */
   readonly dataLoss?: boolean;
 }

@@ -6,13 +6,15 @@ import type { World } from '../core/world.ts';
 import type { RiskReason } from './ledger.ts';
 import { riskReasons } from './risk.ts';
 
-/** How much the monitoring of a house knows: every risk, those that set off an alarm, or none. */
+/** The monitoring modes, which report all risks, only risks that raise an alarm, or no risks. */
 export const monitoringGrades = ['full', 'alarms', 'none'] as const;
 
-/** One of them. */
 export type Monitoring = (typeof monitoringGrades)[number];
 
-/** Hardware and the states of the cluster set off alarms. Settings do not: somebody has wanted them so [SIM]. */
+/**
+ * Hardware failures and cluster state changes raise alarms. Settings do not, because they are assumed to be
+ * intentional [SIM].
+ */
 const alarms: Readonly<Record<RiskReason, (world: World) => boolean>> = {
   node: (world) => members(world).some(({ id }) => nodeState(world, id) !== 'Up'),
   network: (world) =>
@@ -23,7 +25,7 @@ const alarms: Readonly<Record<RiskReason, (world: World) => boolean>> = {
   load: () => false,
 };
 
-/** What the trainee is told of the risks that there are. The score counts all of them, known or not. */
+/** Lists the risks that monitoring reports to the trainee. Unreported risks still count toward the score. */
 export function knownRisks(world: World, monitoring: Monitoring): readonly RiskReason[] {
   if (monitoring === 'none') return [];
   return riskReasons(world).filter((reason) => monitoring === 'full' || alarms[reason](world));

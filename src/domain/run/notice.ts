@@ -1,11 +1,14 @@
 import type { SimTime } from '#kernel';
 import type { DomainEvent } from '../core/domain-event.ts';
 
-/** The failure of a member, and the instant at which the others gave it up. */
+/** A node failure and the time at which the other nodes detected it. */
 export interface NoticedFailure {
   readonly node: string;
   readonly failedAt: SimTime;
-  /** The regroup begins: six heartbeats are missed (W-6). The same instant ends the loss of the kind `detection`. */
+  /**
+   * The start of the regroup, after six missed heartbeats (W-6). The `detection` downtime interval ends at
+   * the same time.
+   */
   readonly noticedAt: SimTime;
 }
 
@@ -14,7 +17,10 @@ interface Pending {
   noticedAt: SimTime | null;
 }
 
-/** Every death and hang of a member that the cluster found out about, in the order in which the nodes were removed. */
+/**
+ * Lists the node failures and hangs that the cluster detected, in the order in which the nodes were removed
+ * from membership.
+ */
 export function noticedFailures(events: readonly DomainEvent[]): readonly NoticedFailure[] {
   const pending = new Map<string, Pending>();
   const found: NoticedFailure[] = [];
@@ -31,7 +37,7 @@ export function noticedFailures(events: readonly DomainEvent[]): readonly Notice
       pending.delete(node);
       if (failure === undefined) continue;
       const { failedAt, noticedAt } = failure;
-      // Who fails while a regroup already runs is found out by that one.
+      // If a node fails during a regroup, that same regroup detects the failure.
       found.push({ node, failedAt, noticedAt: noticedAt ?? event.at });
     }
   }

@@ -22,14 +22,16 @@ import { riskReasons } from './risk.ts';
 
 type Test<K extends PredicateKind> = (world: World, predicate: Extract<Predicate, { kind: K }>) => boolean;
 
-/** Users of a storage group that is not mounted have none, although their virtual server is online (L-6). */
-/** Nobody waits for a server without mailboxes. */
+/**
+ * Whether every EVS that has users is up with all its mailboxes mounted. An EVS can be online while one of
+ * its storage groups is dismounted (L-6).
+ */
 const allHaveMail = (world: World): boolean =>
   servingEvss(world).every(
     (evs) => evs.users === 0 || (mailState(world, evs.id) === 'up' && mailboxesNotMounted(world, evs) === 0),
   );
 
-/** The group is online and neither moves nor is about to at this very instant, such as when a node has just come up. */
+/** Whether the group is online, idle and not about to move, as it may be when a node has just come up. */
 function rests(world: World, group: Group): boolean {
   const leaves = world.queue.some(
     ({ to, at, event }) =>
@@ -38,7 +40,9 @@ function rests(world: World, group: Group): boolean {
   return !leaves && !groupBusy(world, group.id) && groupState(world, group) === 'Online';
 }
 
-/** Results that a level can ask for. They look at what is so, never at how it came to be. */
+/**
+ * The evaluator for each predicate kind. Evaluators test the resulting state, not the steps that led to it.
+ */
 const tests: { readonly [K in PredicateKind]: Test<K> } = {
   clusterFormed: (world, { nodes }) =>
     members(world).filter((node) => nodeState(world, node.id) === 'Up').length >= nodes,
@@ -109,7 +113,7 @@ const tests: { readonly [K in PredicateKind]: Test<K> } = {
   },
 };
 
-/** Whether the statement is true now. */
+/** Whether the predicate is currently true. */
 export function holds(world: World, predicate: Predicate): boolean {
   return (tests[predicate.kind] as Test<PredicateKind>)(world, predicate as never);
 }

@@ -10,11 +10,14 @@ import { storagePorts } from '../windows/storage.ts';
 import type { ComputerNode } from '../windows/world.ts';
 
 /**
- * What has to be so on the way to an objective. Only steps ask for it: they tell how far one has come, win nothing, and
- * are no part of the world.
+ * An intermediate condition on the way to an objective. Only steps use prerequisites, to show progress. They
+ * do not affect the outcome and are not stored in the world.
  */
 export type Preparation =
-  /** So many devices have `each` cables: of power, from as many feeds, servers and arrays; of the others servers alone. */
+  /**
+   * At least `devices` devices have `each` cables. Power counts separate feeds on servers and arrays. The
+   * other cable kinds apply only to servers.
+   */
   | {
       readonly kind: 'cabled';
       readonly cables: 'power' | 'network' | 'storage';
@@ -22,10 +25,10 @@ export type Preparation =
       readonly devices: number;
     }
   | { readonly kind: 'windowsInstalled'; readonly nodes: number }
-  /** Fixed addresses on two networks. */
+  /** The nodes have static IP addresses on two networks. */
   | { readonly kind: 'addressesSet'; readonly nodes: number }
   | { readonly kind: 'domainJoined'; readonly nodes: number }
-  /** So many shared disks have a volume with which a cluster can work. */
+  /** At least `disks` shared disks have a volume that a cluster can use. */
   | { readonly kind: 'volumesReady'; readonly disks: number }
   | { readonly kind: 'serviceAccountMade' }
   | { readonly kind: 'resourcesOnline'; readonly resourceType: string; readonly count: number };
@@ -40,22 +43,22 @@ const kinds = {
   resourcesOnline: true,
 } satisfies Readonly<Record<Preparation['kind'], true>>;
 
-/** Whether only a step can ask for it. */
+/** Whether a condition is a step-only prerequisite rather than an objective predicate. */
 export const isPreparation = (need: { readonly kind: string }): need is Preparation =>
   Object.hasOwn(kinds, need.kind);
 
-/** Something that is asked for, by the name that it has in the room, and whether it is so. */
+/** A named item that a condition counts. `isThere` is true if the item satisfies the condition. */
 export interface Part {
   readonly name: string;
   readonly isThere: boolean;
 }
 
-/** The servers of the room, each with what is asked of it. */
+/** Returns a progress item for each server, evaluated with the given test. */
 export function servers(world: World, isThere: (node: ComputerNode) => boolean): readonly Part[] {
   return rows(world, 'node').map((node) => ({ name: node.name, isThere: isThere(node) }));
 }
 
-/** All resources of a type. */
+/** Returns a progress item for each resource of this type. An item is satisfied if the resource is online. */
 export function resourcesOfType(world: World, resourceType: string): readonly Part[] {
   return rows(world, 'resource')
     .filter((row) => row.resourceType === resourceType)
@@ -73,7 +76,7 @@ function cablesOf(world: World, device: Device, cables: Cabled['cables']): numbe
   return ports.filter((port) => cableAt(world, port) !== undefined).length;
 }
 
-/** What has to have cables: servers, and for power the arrays as well. */
+/** Returns a progress item for each device that needs cables: servers and, for power, storage arrays. */
 export function cabledDevices(world: World, { cables, each }: Cabled): readonly Part[] {
   const computers = new Set(rows(world, 'node').map(({ device }) => device));
   const isAsked = ({ id, deviceKind }: Device): boolean =>
@@ -83,13 +86,19 @@ export function cabledDevices(world: World, { cables, each }: Cabled): readonly 
     .map((device) => ({ name: device.name, isThere: cablesOf(world, device, cables) >= each }));
 }
 
-/** Whether the server has fixed addresses on two networks: one for the users, one for the nodes (W-28, W-40). */
+/**
+ * Whether the server has static IP addresses on two subnets, as the public and private networks require
+ * (W-28, W-40).
+ */
 export function hasTwoAddresses(world: World, node: ComputerNode): boolean {
   const nics = rows(world, 'nic').filter((nic) => nic.node === node.id && isValidAddress(nic.address));
   return new Set(nics.map(({ address, mask }) => networkAddress(address, mask))).size >= 2;
 }
 
-/** The shared disks by number; those are there that have a volume with which a cluster can work (L-31, L-33). */
+/**
+ * Returns a progress item for each shared disk. An item is satisfied if the disk has a volume that a cluster
+ * can use (L-31, L-33).
+ */
 export function sharedVolumes(world: World): readonly Part[] {
   return rows(world, 'disk').map(({ number, volume, dynamic, gpt }) => ({
     name: String(number),
@@ -97,7 +106,9 @@ export function sharedVolumes(world: World): readonly Part[] {
   }));
 }
 
-/** Whether somebody has made an account with which the Cluster service can log on, or it has one already (F-26). */
+/**
+ * Whether an account has been created that the Cluster service could use, or a cluster already exists (F-26).
+ */
 export function hasServiceAccount(world: World): boolean {
   return members(world).length > 0 || rows(world, 'account').some((account) => !isBuiltIn(account));
 }

@@ -22,20 +22,23 @@ import {
   sharedVolumes,
 } from './preparations.ts';
 
-/** What a step can ask for: whatever an objective can, and what has to be so before. */
+/** The completion condition of a step: either an objective predicate or a prerequisite. */
 export type Need = Predicate | Preparation;
 
-/** How much of what a need asks for is so now; `done` is `wanted` exactly when the need is met. */
+/** Progress toward a condition. `done` equals `wanted` if and only if the condition is met. */
 export interface Progress {
   readonly done: number;
   readonly wanted: number;
-  /** What is counted, as far as it has names. */
+  /** The counted items. Empty if they have no names. */
   readonly parts: readonly Part[];
-  /** It is about something that has not happened yet. */
+  /** Whether the condition is waiting for a future event, such as a planned fault. */
   readonly isAwaited: boolean;
 }
 
-/** What a need consists of. All parts are wanted unless it says how many; those that are there are counted unless it says `done`. */
+/**
+ * The raw counts for a condition. `wanted` defaults to the number of items, and `done` to the number that are
+ * satisfied.
+ */
 interface Asked {
   readonly parts: readonly Part[];
   readonly wanted?: number;
@@ -49,7 +52,7 @@ type Ask<K extends Need['kind']> = (
   before: () => World,
 ) => Asked;
 
-/** It is so or it is not. */
+/** Measures a condition that has no partial progress. */
 const undivided = (): Asked => ({ parts: [] });
 
 const mailServers = (world: World, isThere: (evs: ExchangeVirtualServer) => boolean): readonly Part[] =>
@@ -140,7 +143,10 @@ const asks: { readonly [K in Need['kind']]: Ask<K> } = {
   }),
 };
 
-/** How far the need is met, worked out from the world as it is now. `before` is the world in which it was first asked for. */
+/**
+ * Computes the current progress toward a condition. `before` returns the world as it was when the condition
+ * first became active.
+ */
 export function progressOf(world: World, need: Need, before: () => World = () => world): Progress {
   const {
     parts,
@@ -150,7 +156,8 @@ export function progressOf(world: World, need: Need, before: () => World = () =>
   const wanted = Math.max(1, asked.wanted ?? parts.length);
   const done = Math.min(wanted, asked.done ?? parts.filter(({ isThere }) => isThere).length);
   if (isPreparation(need)) return { done, wanted, parts, isAwaited };
-  // Objectives may ask for more than their parts: a group can be whole and on the wrong node.
+  // A predicate can be false even if all its items are satisfied. For example, a group can be online on the
+  // wrong node.
   const most = holds(world, need) ? wanted : Math.min(done, wanted - 1);
   return { done: isAwaited ? 0 : most, wanted, parts, isAwaited };
 }

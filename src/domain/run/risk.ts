@@ -20,7 +20,7 @@ import type { ComputerNode } from '../windows/world.ts';
 import type { RiskReason } from './ledger.ts';
 import { singleFeed } from './weaknesses/wiring-weaknesses.ts';
 
-/** Up in truth, and known as such to the others. */
+/** Whether the node's Cluster service is actually up and the cluster also reports the node as Up. */
 const isUp = (world: World, { id }: ComputerNode): boolean =>
   chartPath(world, `clussvc:${id}`) === 'up' && nodeState(world, id) === 'Up';
 
@@ -34,7 +34,10 @@ function quorumDisk(world: World): DiskId | undefined {
   return quorumResource(world)?.parameters.disk;
 }
 
-/** In clusters of three nodes and more a node carries one EVS (E-60); of two it mounts no more than four storage groups (L-5, L-6). */
+/**
+ * Whether the node lacks capacity for the EVS. With three or more nodes, each can host only one EVS (E-60).
+ * With two, each can mount at most four storage groups (L-5, L-6).
+ */
 function hasNoRoom(world: World, node: ComputerNode, evs: ExchangeVirtualServer): boolean {
   const others = servingEvss(world).filter(
     ({ id, group }) => id !== evs.id && world.entities.group[group]?.owner === node.id,
@@ -44,13 +47,16 @@ function hasNoRoom(world: World, node: ComputerNode, evs: ExchangeVirtualServer)
   return all.length > storageGroupLimit;
 }
 
-/** Of several front-end servers only one is left to take what browsers ask for (B-34). */
+/** Whether fewer than two of the load-balanced front-end servers are still handling requests (B-34). */
 function frontEndAlone(world: World): boolean {
   const count = world.frontEnds?.length ?? 0;
   return count >= 2 && world.nlb !== undefined && nlbLive(world, world.nlb).length < 2;
 }
 
-/** Two nodes that both work carry more clients than the document allows, so that one of them could not carry all (L-8 to L-12). */
+/**
+ * Whether a node in an active/active pair exceeds the documented connection limit, so that one node could not
+ * handle the full load (L-8 to L-12).
+ */
 function carriesTooMany(world: World): boolean {
   const nodes = members(world);
   const isActiveActive = nodes.length === 2 && servingEvss(world).length >= nodes.length;
@@ -59,7 +65,10 @@ function carriesTooMany(world: World): boolean {
   return isActiveActive && nodes.some((node) => connectedTo(node) > loadModel.connectionLimit);
 }
 
-/** Nobody could take the EVS over: no other node that is Up, may own it, has its Exchange, has room for it and sees its disks (P-20, E-60, E-66, E-77, L-5). */
+/**
+ * Whether the EVS has no failover target. A target must be Up, be a possible owner, run the same Exchange
+ * version, have capacity, and reach the EVS's disks (P-20, E-60, E-66, E-77, L-5).
+ */
 function spareNodeMissing(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
   if (group === undefined) return true;
@@ -77,7 +86,10 @@ function spareNodeMissing(world: World, evs: ExchangeVirtualServer): boolean {
   );
 }
 
-/** A node that may have to take a disk has one way left to it although server and array have sockets for two (L-64, F-14, F-15). */
+/**
+ * Whether a possible owner of a disk has fewer than two paths to it, although the server and array have ports
+ * for two (L-64, F-14, F-15).
+ */
 function pathMissing(world: World): boolean {
   const quorum = quorumDisk(world);
   const onOneWay = (disk: DiskId, nodes: readonly NodeId[]): boolean =>
@@ -98,7 +110,7 @@ function pathMissing(world: World): boolean {
   });
 }
 
-/** Networks that can carry heartbeats and do not run through the same wire or switch (W-40 to W-42). */
+/** Counts the working heartbeat networks that do not share a cable or switch (W-40 to W-42). */
 function independentNetworks(world: World): number {
   const segments = rows(world, 'network').flatMap((network) => {
     const internal = network.role === 'internal' || network.role === 'all';
@@ -109,7 +121,10 @@ function independentNetworks(world: World): number {
   return new Set(segments).size;
 }
 
-/** A node that is Up could not take the quorum over (Q-2, Q-46), or the loss of one vote more would end a majority node set (Q-31). */
+/**
+ * Whether a node that is Up could not take over the quorum disk (Q-2, Q-46), or a majority node set could not
+ * survive losing another vote (Q-31).
+ */
 function quorumAtRisk(world: World): boolean {
   if (quorumKind(world) === 'mns') return spareVotes(world, servingMembers(world)) < 1;
   const disk = quorumDisk(world);
@@ -120,8 +135,8 @@ function quorumAtRisk(world: World): boolean {
 }
 
 /**
- * What stands alone that could be doubled, so that the next failure would be felt: the one rule behind the time at risk
- * and the objective of restored redundancy. Nothing is at risk before the first user.
+ * Lists the areas that have an avoidable single point of failure. Both the time at risk and the redundancy
+ * objective use this rule. The list is empty until an EVS with users enters service.
  */
 export function riskReasons(world: World): readonly RiskReason[] {
   const serving = servingEvss(world).filter(({ users }) => users > 0);

@@ -1,17 +1,20 @@
 import type { Cause } from '../core/domain-event.ts';
 import type { LossKind } from './ledger.ts';
 
-/** Service-credit band: 0 = no credit (99.9 % and better), 1 below 99.9, 2 below 99, 3 below 95. */
+/**
+ * The SLA service credit band: 0 for at least 99.9% availability (no credit), 1 below 99.9%, 2 below 99%, and
+ * 3 below 95%.
+ */
 export type SlaBand = 0 | 1 | 2 | 3;
 
-/** A medal; measured against the floor, what nobody is blamed for. */
+/** The medal for a run, based on how its downtime compares with par. */
 export type Medal = 'gold' | 'silver' | 'bronze' | 'none';
 
-/** One line of the account of causes. */
+/** One row in the breakdown of downtime by cause. */
 export interface CauseLine {
   readonly kind: LossKind;
   readonly cause: Cause;
-  /** Whole user-milliseconds; the lines' sum is exactly `lostUserMs`. */
+  /** The downtime in whole user-milliseconds. All rows add up to exactly `lostUserMs`. */
   readonly userMs: number;
   readonly fromMs: number;
   readonly toMs: number;
@@ -24,19 +27,22 @@ export interface ScoreReport {
   readonly endedAtMs: number;
   readonly lostUserMs: number;
   readonly lostUserMinutesByEvs: Readonly<Record<string, number>>;
-  /** Whether anybody has had mail; before, nothing can be said of availability. */
+  /** Whether any EVS has entered service. If not, `availability` is meaningless. */
   readonly served: boolean;
-  /** 0 to 1 over users × horizon. */
+  /** The fraction of user time with mailbox access over the scoring period, from 0 to 1. */
   readonly availability: number;
   readonly slaBand: SlaBand;
   readonly timeAtRiskMs: number;
-  /** Mail that had been delivered is gone for good: no medal above bronze. */
+  /** Whether delivered mail was permanently lost, which limits the medal to bronze. */
   readonly dataLoss: boolean;
   readonly causes: readonly CauseLine[];
   readonly objectives: readonly { readonly id: string; readonly metAtMs: number | null }[];
-  /** Lost user-ms that nobody is blamed for: what the reference solution loses on this seed, and good practice; null when unknown. */
+  /**
+   * Par in user-ms: the reference solution's downtime for this seed, plus an allowance for good practice.
+   * Null if unknown.
+   */
   readonly floorUserMs: number | null;
   readonly medal: Medal;
-  /** How often the trainee took something back; absent: never. */
+  /** The number of times that the trainee used undo. Absent if they never did. */
   readonly takenBack?: number;
 }

@@ -12,10 +12,10 @@ import {
 } from '../exchange/service.ts';
 import type { CauseLine, Medal, ScoreReport, SlaBand } from './score-report.ts';
 
-/** What the report needs besides the world. */
+/** The scoring parameters that are not stored in the world. */
 export interface ScoreInput {
   readonly horizonMs: number;
-  /** Lost user-ms that nobody is blamed for, or null. */
+  /** The unavoidable downtime (par) in user-ms, or null if unknown. */
   readonly floorUserMs: number | null;
   /** Defaults to the margins of the current rules. */
   readonly margins?: MedalMargins | undefined;
@@ -27,12 +27,17 @@ export interface MedalMargins {
   readonly graceUserMs: Readonly<Record<'gold' | 'silver', number>>;
 }
 
-/** Share of the floor that a medal allows on top of it, in percent. */
+/** The percentage by which downtime can exceed par for each medal. */
 const medalLimits = { gold: 10, silver: 60 } as const;
-/** Even a floor of zero leaves a little room, in user-ms: ten users for a minute, and for ten minutes. */
+/**
+ * A fixed allowance in user-ms, so that even a par of zero has a margin: 10 user-minutes for gold and 100 for
+ * silver.
+ */
 const grace = { gold: 600_000, silver: 6_000_000 } as const;
 
-/** The service-credit band of an availability from 0 to 1: below 99.9, 99 and 95 per cent. */
+/**
+ * Returns the SLA service credit band for an availability from 0 to 1. The thresholds are 99.9%, 99% and 95%.
+ */
 export function slaBandOf(availability: number): SlaBand {
   if (availability >= 0.999) return 0;
   if (availability >= 0.99) return 1;
@@ -48,7 +53,9 @@ function medalOf(world: World, lost: number, { floorUserMs: floor, margins }: Sc
   return (['gold', 'silver'] as const).find(earns) ?? 'bronze';
 }
 
-/** The stretches of the account as lines. What goes on in the next stretch of the same virtual server is one line with it. */
+/**
+ * Converts ledger intervals to report rows. Adjacent intervals with the same EVS, kind and cause are merged.
+ */
 function causeLines(world: World): readonly CauseLine[] {
   const open = Object.entries(world.ledger.open).map(([evs, loss]) => ({ ...loss, evs, to: world.now }));
   const lines: (CauseLine & { readonly evs: string })[] = [];
@@ -70,16 +77,16 @@ function goesOn(last: CauseLine, next: CauseLine): boolean {
   return last.toMs === next.fromMs && last.kind === next.kind && isSameCause;
 }
 
-/** Virtual servers with an account: those that are there, and those that were removed after users had lost mail on them (E-69). */
+/** Lists the existing EVSs and any removed ones that have downtime in the ledger (E-69). */
 function accountedEvss(world: World): readonly EvsId[] {
   const entries = world.ledger.entries.map(({ evs }) => evs);
   return [...new Set([...rows(world, 'evs').map(({ id }) => id), ...entries])];
 }
 
-/** The id of a virtual server is its name with the kind in front. */
+/** Derives the name from the ID, because the EVS may have been removed. */
 const nameOf = (id: EvsId): string => id.slice('evs:'.length);
 
-/** The account of the run so far. The cause lines' sum is exactly `lostUserMs`. */
+/** Builds the score report for the run so far. The rows in `causes` add up to exactly `lostUserMs`. */
 export function scoreReport(world: World, input: ScoreInput): ScoreReport {
   const lost = lostUserMs(world);
   const availability = currentAvailability(world, input.horizonMs);

@@ -7,12 +7,12 @@ import { planRest } from './faults/flapping.ts';
 import type { Goal, Planned, PlannedFault } from './goal.ts';
 import { holds } from './predicates.ts';
 
-/** A fault is survived when the users have mail this long after it: what it does is not always felt at once (W-6). In ms. */
+/** The delay before a fault can count as survived, because its effects are not always immediate (W-6). */
 const survivedAfterMs = 60_000;
 
 const isDue = ({ world }: Tx, { when }: Planned): boolean => when === null || holds(world, when);
 
-/** Draws the instant of each planned fault whose condition has come true. */
+/** Schedules each planned fault whose trigger condition has become true, after a random delay. */
 function settlePlans(tx: Tx): void {
   for (const fault of rows(tx.world, 'fault')) {
     if (fault.state !== 'waiting' || !isDue(tx, fault)) continue;
@@ -25,7 +25,10 @@ function settlePlans(tx: Tx): void {
   }
 }
 
-/** The same for what colleagues do. Nobody in the room has ordered it, so it begins a chain as a fault does. */
+/**
+ * Schedules each colleague action whose trigger condition has become true. The trainee did not issue it, so
+ * its effects are attributed to it as if it were a fault.
+ */
 function settleColleagues(tx: Tx): void {
   const { goal } = tx.world;
   if (goal.colleagues === undefined) return;
@@ -48,13 +51,13 @@ function settleHealed(tx: Tx): void {
     )
       continue;
     tx.patch('fault', fault.id, { state: 'healed' });
-    // What is over as soon as it has struck was not repaired by anybody.
+    // A fault that clears at the moment it occurs was not repaired, so emit no repair event.
     if (fault.strikesAt !== tx.world.now)
       tx.emit('fault.healed', fault.id, { fault: fault.id, hit: fault.hit });
   }
 }
 
-/** A planned fault strikes what it finds at this instant. */
+/** Resolves a planned fault's target in the current world and injects the fault. */
 export function strike(tx: Tx, faultId: FaultId): void {
   const fault: PlannedFault = tx.get('fault', faultId);
   const spec = faultSpecs[fault.faultKind];
@@ -67,7 +70,7 @@ export function strike(tx: Tx, faultId: FaultId): void {
   planRest(tx, fault);
 }
 
-/** By now whoever has not felt the fault will not feel it. */
+/** Records that enough time has passed for all effects of the fault to appear. */
 export function felt(tx: Tx, fault: FaultId): void {
   tx.patch('fault', fault, { felt: true });
 }
@@ -77,7 +80,10 @@ function end(tx: Tx, goal: Goal, outcome: 'won' | 'lost'): void {
   tx.emit('level.ended', 'level', { outcome });
 }
 
-/** The deadline: a run that is not won by now is lost. A shift is over then, and asks how things stand. */
+/**
+ * Fails a run that is still incomplete at its deadline. A `shiftOver` objective can be met only now, so it is
+ * evaluated first.
+ */
 export function reachDeadline(tx: Tx): void {
   if (tx.world.goal.objectives.some(({ predicate }) => predicate.kind === 'shiftOver')) settleObjectives(tx);
   if (tx.world.goal.outcome === 'running') end(tx, tx.world.goal, 'lost');
@@ -101,7 +107,7 @@ function settleObjectives(tx: Tx): void {
     end(tx, now, 'won');
 }
 
-/** Looks at plans and objectives after anything changed. */
+/** Updates planned faults, colleague actions and objectives after a change. */
 export function settleGoal(tx: Tx): void {
   if (tx.world.goal.outcome !== 'running') return;
   settleHealed(tx);

@@ -10,10 +10,11 @@ import { technicianIsBusy } from './commands/call-technician.ts';
 import type { Ledger, LossEntry, LossKind, OpenLoss } from './ledger.ts';
 import { riskReasons } from './risk.ts';
 
-/** An account with nothing in it. */
 export const emptyLedger: Ledger = { entries: [], open: {}, riskMs: 0, riskSince: null, riskReasons: [] };
 
-/** Whether the cluster is at work on the EVS by itself: regroup, arbitration, failover, restart. */
+/**
+ * Whether automatic recovery is in progress: a regroup, arbitration, failover, restart or NLB convergence.
+ */
 function clusterAtWork(world: World, evs: EvsId): boolean {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
@@ -30,14 +31,18 @@ function clusterAtWork(world: World, evs: EvsId): boolean {
   );
 }
 
-/** Whether nothing of the cluster has noticed yet: members are still believed in, or a poll is still to come (W-6, R-38). */
+/**
+ * Whether the failure is still undetected because a heartbeat timeout or health check is pending (W-6, R-38).
+ */
 function unnoticed(world: World): boolean {
   const believed = ['stable', 'suspecting'].includes(String(world.charts.membership?.value));
   const pollToCome = world.queue.some((item) => item.timerId === 'health' || item.to === 'membership');
   return world.nlb?.phase === 'missing' || (believed && pollToCome);
 }
 
-/** What the outage is put down to from now on. An own action stays one, and a repair that has begun goes on, to the end. */
+/**
+ * Returns the downtime kind that applies from now on. `ownAction` and `repair` last until the outage ends.
+ */
 function nextKind(tx: Tx, evs: EvsId, open: OpenLoss): LossKind {
   if (open.kind === 'ownAction' || open.kind === 'repair') return open.kind;
   if (clusterAtWork(tx.world, evs)) return 'failover';
@@ -51,7 +56,7 @@ function firstKind(tx: Tx): LossKind {
   return tx.cause.kind === 'command' ? 'ownAction' : 'detection';
 }
 
-/** Who is hit now, and what it counts for where that is another number. */
+/** Returns the number of affected users, and the weighted count if it differs. */
 function hitNow(world: World, evs: EvsId): { readonly users: number; readonly counted?: number } {
   const clients = clientService(world, evs);
   const users = usersWithout(clients);
@@ -123,7 +128,7 @@ function tellRestored(tx: Tx, evs: EvsId, open: OpenLoss): void {
   tx.emit('users.restored', evs, { evs: tx.get('evs', evs).name, users: open.users, minutes });
 }
 
-/** Ends the account of a virtual server that is about to be removed; what was lost on it stays in the account. */
+/** Closes any ongoing outage of an EVS that is about to be removed. Its downtime remains in the ledger. */
 export function closeAccount(tx: Tx, evs: EvsId): void {
   const { ledger } = tx.world;
   const { [evs]: open, ...rest } = ledger.open;
@@ -140,13 +145,16 @@ function settleOutage(tx: Tx, evs: EvsId): void {
   } else if (!isOut) endOutage(tx, evs, open);
   else if ((open.moving === true) === onlyMovesAffect(tx.world, evs)) goOn(tx, evs, open, hit);
   else {
-    // A failure is not put down to the mailboxes that were on their way when it struck, nor the other way round.
+    // Start a new outage, so that downtime from a failure is not attributed to a mailbox move, or vice versa.
     endOutage(tx, evs, open);
     beginOutage(tx, evs, hit);
   }
 }
 
-/** While users are without mail the clock of the risk stands still and nothing is told of it: an outage restores no redundancy. */
+/**
+ * Updates the time at risk. The timer and risk events are paused during an outage, so that an outage is never
+ * reported as restored redundancy.
+ */
 function settleRisk(tx: Tx): void {
   const { world } = tx;
   const { ledger } = world;
@@ -163,7 +171,7 @@ function settleRisk(tx: Tx): void {
   if (isNew && reasons.length === 0) tx.emit('risk.ended', 'risk', { minutes: Math.round(ended / 60_000) });
 }
 
-/** Brings the account up to this instant: users who got or lost their mail, and what is at risk. */
+/** Updates the ledger with the outages and risks that have started, changed or ended. */
 export function settleLedger(tx: Tx): void {
   for (const evs of rows(tx.world, 'evs')) {
     if (evs.inServiceSince !== null || mailState(tx.world, evs.id) === 'down') continue;

@@ -6,20 +6,25 @@ import { countedIn } from '../exchange/service.ts';
 
 type CommandCause = Extract<Cause, { kind: 'command' }>;
 
-/** That somebody moved a virtual server in order, or initiated a failure of it, and the cluster brought its mail back by itself. */
+/**
+ * A deliberate move or initiated failure of an EVS, after which the cluster restored access automatically.
+ */
 export interface Try {
   readonly evs: EvsId;
-  /** Names of the nodes that it left and that it was sent to; a failure sends it nowhere. */
+  /** The source and destination node names. `to` is null for an initiated failure. */
   readonly from: string;
   readonly to: string | null;
-  /** What people lost by it. */
+  /** The downtime that the test caused, in user-ms. */
   readonly userMs: number;
 }
 
-/** A fault that strikes so soon has interrupted the try. */
+/** A fault that occurs within this time of a test's start is considered to have interrupted the test. */
 const LONGEST_TRY_MS = 180_000;
 
-/** What was lost in the outage that a command began then; nothing when the cluster did not end it by itself. */
+/**
+ * Returns the downtime of the outage that a command started at `at`, or 0 if the cluster did not recover
+ * automatically.
+ */
 function lostFrom({ ledger, events }: World, evs: EvsId, at: number, { seq }: CommandCause): number {
   const end = events.find(
     ({ type, subject, at: when }) => type === 'users.restored' && subject === evs && when > at,
@@ -30,12 +35,15 @@ function lostFrom({ ledger, events }: World, evs: EvsId, at: number, { seq }: Co
   const lost = ledger.entries
     .filter(({ cause, ...entry }) => entry.evs === evs && cause.kind === 'command' && cause.seq === seq)
     .filter(({ from, to }) => from >= at && to <= end.at);
-  // Commands before the level's start have numbers of their own.
+  // Setup steps are numbered separately, so a matching sequence number is not enough.
   if (lost[0]?.from !== at) return 0;
   return lost.reduce((sum, entry) => sum + countedIn(entry) * (entry.to - entry.from), 0);
 }
 
-/** Tries before the first fault, in their order; those that cost nobody any mail are none. */
+/**
+ * Lists the failover tests performed before the first fault, in order. Tests that caused no downtime are
+ * omitted.
+ */
 export function triesOf(world: World): readonly Try[] {
   const tries: Try[] = [];
   for (const { type, at, cause, data } of world.events) {

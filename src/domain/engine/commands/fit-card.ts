@@ -16,7 +16,7 @@ import {
 import type { Device } from '../../hardware/world.ts';
 import { addPortOfCard, beginNewCharts } from '../room-parts.ts';
 
-/** Slots are counted from 1. */
+/** Slot numbers start at 1. */
 export interface FitCard {
   readonly type: 'fitCard';
   readonly device: string;
@@ -24,7 +24,7 @@ export interface FitCard {
   readonly card: string;
 }
 
-/** The device has this slot. */
+/** Rejects a slot number that the device does not have. */
 export function knownSlot({ name, slots = 0 }: Device, slot: number): Refusal {
   return (
     refuseIf(slots === 0, 'device.noSlots', { device: name }) ??
@@ -32,14 +32,17 @@ export function knownSlot({ name, slots = 0 }: Device, slot: number): Refusal {
   );
 }
 
-/** The first number with which a socket of this kind can be told from the others of the device. */
+/** Returns `prefix` followed by the lowest number that gives an unused port name on the device. */
 function freeName(world: World, device: Device, prefix: string): string {
   let number = 1;
   while (world.entities.port[portId(device.name, `${prefix}${number}`)] !== undefined) number += 1;
   return `${prefix}${number}`;
 }
 
-/** Puts a card from the shelf into a slot of a server that is off: a second network adapter, a controller for shared storage (L-50, L-51, L-64). */
+/**
+ * Installs a card from the parts shelf, such as a network adapter or storage controller, in a server that is
+ * powered off (L-50, L-51, L-64).
+ */
 export const fitCard: CommandSpec<FitCard> = {
   type: 'fitCard',
   schema: () =>
@@ -48,7 +51,7 @@ export const fitCard: CommandSpec<FitCard> = {
       slot: z.int(),
       card: z.string().check(z.minLength(1)),
     }),
-  place: 'Rack room ▸ Parts shelf ▸ card ▸ Fit; device ▸ Slots',
+  place: 'Rack room ▸ Parts shelf ▸ card ▸ Install card; device ▸ Slots',
   query(world, { device: name, slot, card }) {
     const device = (): Device => must(deviceNamed(world, name));
     const part = shelfCard(world, card);

@@ -17,7 +17,7 @@ import { goodNetbiosName } from '../../windows/commands/computer-checks.ts';
 import { addComputer } from '../../windows/fresh-windows.ts';
 import { beginNewCharts } from '../room-parts.ts';
 
-/** A device from the shelf into a rack, off and with nothing plugged in; `unit` is the lowest that it takes. */
+/** `unit` is the lowest rack unit that the device occupies. The device starts powered off and uncabled. */
 export interface PlaceDevice {
   readonly type: 'placeDevice';
   readonly model: string;
@@ -26,7 +26,7 @@ export interface PlaceDevice {
   readonly unit: number;
 }
 
-/** The units are in a rack of the room, and free. */
+/** Checks that the rack exists and that the device fits at the requested position. */
 function freePlace(world: World, { model, rack, unit }: PlaceDevice): Refusal {
   const { heightUnits } = must(shelfDevice(world, model));
   const devices = rows(world, 'device').filter((device) => device.rack === rack);
@@ -50,7 +50,10 @@ function addDisks(tx: Tx, array: DeviceId, disksMb: readonly number[]): void {
     addDisk(tx, { array, number: highest + 1 + index, sizeMb, dynamic: false });
 }
 
-/** Puts a device from the shelf into a rack. A server comes with Windows installed, outside of any domain; an array with its disks (L-60, L-61). */
+/**
+ * Installs a device from the parts shelf in a rack. A server comes with Windows installed but is not joined
+ * to a domain. A storage array comes with its disks (L-60, L-61).
+ */
 export const placeDevice: CommandSpec<PlaceDevice> = {
   type: 'placeDevice',
   schema: () =>
@@ -60,7 +63,7 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
       rack: z.string().check(z.minLength(1)),
       unit: z.int(),
     }),
-  place: 'Rack room ▸ Parts shelf ▸ Put into the rack',
+  place: 'Rack room ▸ Parts shelf ▸ Install in rack',
   query(world, command) {
     const part = shelfDevice(world, command.model);
     const verdict = judge([

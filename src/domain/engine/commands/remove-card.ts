@@ -22,11 +22,11 @@ export interface RemoveCard {
 const cardIn = ({ cards = [] }: Device, slot: number): FittedCard | undefined =>
   cards.find((card) => card.slot === slot);
 
-/** Takes a card out of a server that is off; Windows forgets the connection that it had on it. */
+/** Removes a card from a server that is powered off, and deletes the card's Windows network connection. */
 export const removeCard: CommandSpec<RemoveCard> = {
   type: 'removeCard',
   schema: () => z.strictObject({ device: z.string().check(z.minLength(1)), slot: z.int() }),
-  place: 'Rack room ▸ device ▸ Slots ▸ Take out',
+  place: 'Rack room ▸ device ▸ Slots ▸ Remove',
   query(world, { device: name, slot }) {
     const device = (): Device => must(deviceNamed(world, name));
     return judge([

@@ -17,13 +17,14 @@ import { computerOn } from '../../windows/computers.ts';
 import { diskResource } from '../../windows/storage.ts';
 import { dropDevice } from '../room-parts.ts';
 
-/** Back to the shelf. */
 export interface RemoveDevice {
   readonly type: 'removeDevice';
   readonly device: string;
 }
 
-/** Nobody counts on the server or on the disks of the array any more: not the cluster, not Exchange, no work that goes on. */
+/**
+ * Rejects the removal if the cluster, Exchange or a running job still uses the server or the array's disks.
+ */
 function notNeeded(world: World, device: Device): Refusal {
   const node = computerOn(world, device.id);
   const isNode =
@@ -41,11 +42,11 @@ function notNeeded(world: World, device: Device): Refusal {
   );
 }
 
-/** Puts a device that came from the shelf back onto it, with the cards that are in it. */
+/** Returns a device and its cards to the parts shelf. The device must have come from the shelf. */
 export const removeDevice: CommandSpec<RemoveDevice> = {
   type: 'removeDevice',
   schema: () => nameOnly('device'),
-  place: 'Rack room ▸ Parts shelf or wiring list ▸ device ▸ Take out of the rack',
+  place: 'Rack room ▸ Parts shelf or wiring list ▸ device ▸ Remove from rack',
   query(world, { device: name }) {
     const device = (): Device => must(deviceNamed(world, name));
     return judge([

@@ -37,7 +37,10 @@ function limitRefusal(world: World, { server, storageGroup }: NewStore) {
   );
 }
 
-/** What a new store of either kind needs on a server that is known: room, a name and a file of its own (L-7, E-4). */
+/**
+ * Checks the storage group, store limits, name and database path for a new mailbox or public folder store.
+ * The server must exist (L-7, E-4).
+ */
 export function newStoreRefusal(world: World, command: NewStore): Refusal {
   const { server, storageGroup, store, database } = command;
   const isTaken = (): boolean => storeNamed(theServer(world, server), storageGroup, store) !== undefined;
@@ -50,7 +53,7 @@ export function newStoreRefusal(world: World, command: NewStore): Refusal {
   );
 }
 
-/** New Mailbox Store: a database in a storage group, not mounted yet (L-7, E-4). */
+/** Creates a mailbox store in a storage group. The store starts dismounted (L-7, E-4). */
 export const createMailboxStore: CommandSpec<CreateMailboxStore> = {
   type: 'createMailboxStore',
   schema: () => z.strictObject({ ...storeFields, database: z.string() }),

@@ -12,7 +12,7 @@ export interface CreatePublicStore extends StoreFields {
   readonly database: string;
 }
 
-/** New Public Store: a database for the public folders, of which a server has one; not mounted yet (E-68, L-7). */
+/** Creates a public folder store, which starts dismounted. A server can have only one (E-68, L-7). */
 export const createPublicStore: CommandSpec<CreatePublicStore> = {
   type: 'createPublicStore',
   schema: () => z.strictObject({ ...storeFields, database: z.string() }),

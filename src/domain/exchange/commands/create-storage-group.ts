@@ -9,21 +9,20 @@ import { storageGroupLimit, storageGroupNamed, storageGroupsThatMayMeet } from '
 import type { StorageGroupFields } from './exchange-support.ts';
 import { dataPathRefusal, groupFields, managedServer, theServer } from './exchange-support.ts';
 
-/** `node` is in all of these the computer on which System Manager is used. */
 export interface CreateStorageGroup extends StorageGroupFields {
   readonly type: 'createStorageGroup';
   readonly logPath: string;
   readonly systemPath: string;
 }
 
-/** L-5, L-6: what fits a server need not fit the node on which it meets another after a failover. */
+/** Warns if a failover could put more storage groups on one node than the node can mount (L-5, L-6). */
 function warningsOf(world: World, server: string): readonly Reason[] {
   const count = storageGroupsThatMayMeet(world, theServer(world, server)) + 1;
   if (count <= storageGroupLimit) return [];
   return [{ reason: 'storageGroup.manyTogether', params: { count, limit: storageGroupLimit } }];
 }
 
-/** New Storage Group: a set of logs of its own, still without a store (L-5, E-4, A-37). */
+/** Creates an empty storage group with its own set of transaction logs (L-5, E-4, A-37). */
 export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
   type: 'createStorageGroup',
   schema: () => z.strictObject({ ...groupFields, logPath: z.string(), systemPath: z.string() }),

@@ -10,7 +10,9 @@ import type { ExchangeRole } from '../../windows/principals.ts';
 import { type ExchangeDelegation, exchangeRoles } from '../../windows/principals.ts';
 import { exchangeDelegations, isPrincipal, principalName } from '../../windows/security.ts';
 
-/** Exchange Administration Delegation Wizard (E-35); `none` takes the role away. */
+/**
+ * The input of the Exchange Administration Delegation Wizard (E-35). The role `none` revokes a delegation.
+ */
 export interface DelegateExchange extends AtDesk {
   readonly type: 'delegateExchange';
   readonly account: string;
@@ -20,7 +22,7 @@ export interface DelegateExchange extends AtDesk {
 const roleNow = (world: World, account: string): DelegateExchange['role'] =>
   exchangeDelegations(world).find((entry) => sameName(entry.account, account))?.role ?? 'none';
 
-/** The list as it will be. */
+/** Returns the delegations that would result from the command. */
 function afterwards(world: World, { account, role }: DelegateExchange): readonly ExchangeDelegation[] {
   const name = principalName(world, account);
   const others = exchangeDelegations(world).filter((entry) => !sameName(entry.account, name));
@@ -30,7 +32,7 @@ function afterwards(world: World, { account, role }: DelegateExchange): readonly
 const isRun = (list: readonly ExchangeDelegation[]): boolean =>
   list.some(({ role }) => role === 'fullAdministrator');
 
-/** Gives a role in the Exchange organisation to an account or a group, or takes it away (E-35). */
+/** Grants or revokes an Exchange organization role for an account or group (E-35). */
 export const delegateExchange: CommandSpec<DelegateExchange> = {
   type: 'delegateExchange',
   schema: () =>

@@ -15,7 +15,7 @@ export interface DeleteStorageGroup extends StorageGroupFields {
   readonly type: 'deleteStorageGroup';
 }
 
-/** Delete of a storage group that has no store any more; its logs stay where they are [GK]. */
+/** Deletes an empty storage group. Its log files remain on disk [GK]. */
 export const deleteStorageGroup: CommandSpec<DeleteStorageGroup> = {
   type: 'deleteStorageGroup',
   schema: () => z.strictObject(groupFields),

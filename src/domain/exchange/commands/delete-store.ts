@@ -19,7 +19,10 @@ export interface DeleteStore extends StoreFields {
   readonly type: 'deleteStore';
 }
 
-/** A public folder store goes when nothing is in it, nobody opens it, and its administrative group keeps another (E-68). */
+/**
+ * A public folder store can be deleted only if it is empty, is not a default public store, and is not the
+ * last one in its administrative group (E-68).
+ */
 function publicRefusal(world: World, { server, store }: DeleteStore): Refusal {
   const evs = theServer(world, server);
   const users = usersOfPublicStore(world, evs);
@@ -34,7 +37,10 @@ function publicRefusal(world: World, { server, store }: DeleteStore): Refusal {
   );
 }
 
-/** Delete of a store: out of the directory, while its files stay where they are [GK for the order of the refusals]. */
+/**
+ * Deletes a store from Active Directory. Its files remain on disk. The order of the checks is based on
+ * general knowledge [GK].
+ */
 export const deleteStore: CommandSpec<DeleteStore> = {
   type: 'deleteStore',
   schema: () => z.strictObject(storeFields),

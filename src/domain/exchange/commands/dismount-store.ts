@@ -17,7 +17,9 @@ export interface DismountStore extends StoreFields {
   readonly type: 'dismountStore';
 }
 
-/** Dismount Store: its users have no mail until somebody mounts it, over restarts and failovers too. */
+/**
+ * Dismounts a store. It stays dismounted, even after a restart or failover, until an administrator mounts it.
+ */
 export const dismountStore: CommandSpec<DismountStore> = {
   type: 'dismountStore',
   schema: () => z.strictObject(storeFields),

@@ -16,26 +16,28 @@ import {
 } from '../stores.ts';
 import type { ExchangeVirtualServer, StorageGroup } from '../world.ts';
 
-/** A storage group of an Exchange server, as System Manager sees it from the computer `node`. */
+/** Identifies a storage group in a command. `node` is the computer that runs Exchange System Manager. */
 export interface StorageGroupFields {
   readonly node: string;
   readonly server: string;
   readonly storageGroup: string;
 }
 
-/** A store in it. */
+/** Identifies a store in a command. */
 export interface StoreFields extends StorageGroupFields {
   readonly store: string;
 }
 
 const word = z.string().check(z.minLength(1));
 
-/** Fields of a command about a storage group of a server, given at a computer with System Manager. */
+/** The schema shape for `StorageGroupFields`. */
 export const groupFields = { node: word, server: word, storageGroup: word };
-/** Fields of a command about a store. */
+/** The schema shape for `StoreFields`. */
 export const storeFields = { ...groupFields, store: word };
 
-/** System Manager runs on this computer and reads the organization from the directory; the server is one of it. */
+/**
+ * Checks that `node` can run Exchange System Manager and reach Active Directory, and that `server` exists.
+ */
 export function managedServer(world: World, node: string, server: string): Refusal {
   const deaf = runningNode(world, node);
   if (deaf !== null) return deaf;
@@ -47,20 +49,19 @@ export function managedServer(world: World, node: string, server: string): Refus
   );
 }
 
-/** The server of a command that was allowed. */
+/** Returns the EVS named in a validated command. Throws if it does not exist. */
 export const theServer = (world: World, name: string): ExchangeVirtualServer => must(evsNamed(world, name));
 
-/** The server has such a storage group. */
 export function knownStorageGroup(world: World, server: string, storageGroup: string): Refusal {
   const found = storageGroupNamed(theServer(world, server), storageGroup);
   return refuseIf(found === undefined, 'storageGroup.unknown', { server, storageGroup });
 }
 
-/** The storage group of a command that was allowed. */
+/** Returns the storage group named in a validated command. Throws if it does not exist. */
 export const theStorageGroup = (world: World, server: string, name: string): StorageGroup =>
   must(storageGroupNamed(theServer(world, server), name));
 
-/** The storage group has such a store. */
+/** Checks that both the storage group and the store exist. */
 export function knownStore(world: World, server: string, storageGroup: string, store: string): Refusal {
   return (
     knownStorageGroup(world, server, storageGroup) ??
@@ -71,11 +72,14 @@ export function knownStore(world: World, server: string, storageGroup: string, s
   );
 }
 
-/** The store of a command that was allowed. */
+/** Returns the store named in a validated command. Throws if it does not exist. */
 export const theStore = (world: World, server: string, storageGroup: string, store: string): PlacedStore =>
   must(storeNamed(theServer(world, server), storageGroup, store));
 
-/** A path for data: whole, and on a disk of the server's group that its System Attendant depends on (E-4, E-32; so two servers never share a disk, E-2). */
+/**
+ * Checks that a data path is absolute and is on a disk that the server's System Attendant depends on (E-4,
+ * E-32). This also prevents two servers from sharing a disk (E-2).
+ */
 export function dataPathRefusal(world: World, server: string, path: string): Refusal {
   const isWhole = /^[A-Za-z]:\\[^"*?<>|/:]+$/.test(path) && !path.endsWith('\\');
   if (!isWhole) return refused('path.invalid', { path }) as Refusal;
@@ -87,7 +91,10 @@ export function dataPathRefusal(world: World, server: string, path: string): Ref
   });
 }
 
-/** A-37: a database on the disk of its logs is lost with them. `change`: a database that comes to lie in the group, or where all logs are to lie. */
+/**
+ * Warns if a database would share a disk with its logs, so that one disk failure would destroy both (A-37).
+ * `change` holds the proposed database path or log path.
+ */
 export function besideLogs(
   group: StorageGroup,
   change: { readonly database?: string; readonly logPath?: string },
@@ -99,7 +106,7 @@ export function besideLogs(
   return [{ reason: 'storageGroup.logsBesideData', params: { letter, storageGroup: group.name } }];
 }
 
-/** A database has its file to itself, and the file is one. */
+/** Checks that `database` is a valid `.edb` path that no other store uses. */
 export function databaseRefusal(
   world: World,
   server: string,
@@ -116,7 +123,7 @@ export function databaseRefusal(
   );
 }
 
-/** GOexchange works on the files of none of these stores (GX-28). */
+/** Rejects the command if GOexchange is maintaining any of these stores (GX-28). */
 export function notInMaintenance(stores: readonly PlacedStore['store'][]): Refusal {
   const held = stores.find(({ maintainedBy }) => maintainedBy !== undefined);
   return refuseIf(held !== undefined, 'store.inMaintenance', { store: held?.name ?? '' });

@@ -3,13 +3,16 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
 import { reachesDirectory } from '../../windows/network.ts';
 
-/** On the default web site of this computer (E-75). */
+/** `node` is the computer whose default website receives the certificate (E-75). */
 export interface InstallCertificate {
   readonly type: 'installCertificate';
   readonly node: string;
 }
 
-/** Web Server Certificate: asks the domain's certification authority for one and installs it on the default web site of this computer, not of the other nodes (E-75). */
+/**
+ * Requests a web server certificate from the domain's certification authority and installs it on one node's
+ * default website. Other nodes are not affected (E-75).
+ */
 export const installCertificate: CommandSpec<InstallCertificate> = {
   type: 'installCertificate',
   schema: () => nameOnly('node'),

@@ -17,7 +17,10 @@ import type { ComputerNode, ExchangeComponent, JobOf } from '../../windows/world
 import { builtServers } from '../exchange-resources.ts';
 import { choicesRefusal, setupElsewhere, virtualServerHere } from './setup-support.ts';
 
-/** On a node with Exchange 2000 its upgrade (E-77). `version`: from the CD of Exchange 2000, for what was before a level. */
+/**
+ * On an Exchange 2000 node, this command performs an upgrade (E-77). A level's setup steps can set `version`
+ * to install Exchange 2000 instead.
+ */
 export interface InstallExchange {
   readonly type: 'installExchange';
   readonly node: string;
@@ -26,7 +29,7 @@ export interface InstallExchange {
   readonly version?: '2000';
 }
 
-/** Setup names each component that it does not find (E-33). */
+/** Rejects the installation and lists every required Windows component that is missing (E-33). */
 function componentRefusal(node: ComputerNode): Refusal {
   const missing = missingForExchange(node);
   return refuseIf(missing.length > 0, 'exchange.noPrerequisites', {
@@ -35,20 +38,20 @@ function componentRefusal(node: ComputerNode): Refusal {
   });
 }
 
-/** Only Exchange 2000 makes room for another Exchange, and only for Exchange 2003 (E-77). */
+/** Rejects an existing installation, unless this is an upgrade from Exchange 2000 to Exchange 2003 (E-77). */
 function installedRefusal({ exchange, name }: ComputerNode, version: '2000' | undefined): Refusal {
   const isUpgrade = exchange?.version === '2000' && version === undefined;
   return refuseIf(exchange !== null && !isUpgrade, 'exchange.alreadyInstalled', { node: name });
 }
 
-/** A computer must not bear a name that recipient policies use as a domain of mail addresses (E-36). */
+/** The computer's fully qualified name must not match an SMTP domain in a recipient policy (E-36). */
 function mailDomainRefusal({ directory }: World, { name, domain }: ComputerNode): Refusal {
   const whole = `${name}.${domain ?? ''}`;
   const isTaken = (directory.smtpDomains ?? []).some((other) => sameName(other, whole));
   return refuseIf(isTaken, 'exchange.nameIsSmtpDomain', { name: whole.toLowerCase() });
 }
 
-/** From three nodes on one of them has to stay without a virtual server (E-38, E-61). */
+/** A cluster with three or more nodes must keep at least one passive node (E-38, E-61). */
 function countRefusal(world: World): Refusal {
   const nodes = members(world).length;
   return refuseIf(nodes >= 3 && builtServers(world).length > nodes - 1, 'exchange.tooManyEvs');
@@ -91,7 +94,7 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** Setup has finished: the node can run Exchange resources. Null, or why it could not. */
+/** Completes Exchange Setup, so that the node can host Exchange resources. Returns null or a failure code. */
 export function finishInstallExchange(tx: Tx, job: JobOf<'installExchange'>): string | null {
   const command = job.payload;
   const verdict = judgeInstall(tx.world, command);
@@ -99,14 +102,17 @@ export function finishInstallExchange(tx: Tx, job: JobOf<'installExchange'>): st
   const { path, components, version } = command;
   const { id, name, exchange } = theNode(tx.world, command.node);
   if (version === '2000') {
-    const startTypes = { POP3Svc: 'manual', IMAP4Svc: 'manual' } as const; // Z-8: they belong to every server
+    const startTypes = { POP3Svc: 'manual', IMAP4Svc: 'manual' } as const; // Z-8: every EVS runs them
     tx.patch('node', id, { exchange: { path, components, version }, startTypes });
   } else tx.patch('node', id, { exchange: { path, components } });
   tx.emit(exchange === null ? 'exchange.installed' : 'exchange.upgraded', id, { node: name, path });
   return null;
 }
 
-/** Exchange Setup on one node: the cluster-aware version (E-24, E-33 to E-39), over Exchange 2000 as its upgrade (E-77). */
+/**
+ * Installs the cluster-aware version of Exchange on one node (E-24, E-33 to E-39), or upgrades the node from
+ * Exchange 2000 (E-77).
+ */
 export const installExchange: CommandSpec<InstallExchange> = {
   type: 'installExchange',
   schema: () =>

@@ -48,7 +48,10 @@ function query(world: World, command: MountStore): Verdict {
   return { ...verdict, warnings: [{ reason: 'store.filesMissing', params: { store } }] };
 }
 
-/** Mount Store. A storage group that found no room when its server came online is started with it, once there is room (L-5). */
+/**
+ * Mounts a store. If the node's limit kept the storage group from starting, this also starts the group,
+ * provided that the node now has capacity (L-5).
+ */
 export const mountStore: CommandSpec<MountStore> = {
   type: 'mountStore',
   schema: () => z.strictObject(storeFields),

@@ -16,22 +16,25 @@ export interface MoveMailboxes extends StoreFields {
   readonly toServer: string;
   readonly toStorageGroup: string;
   readonly toStore: string;
-  /** How many; all when it is absent. */
+  /** The number of mailboxes to move. Defaults to all. */
   readonly mailboxes?: number;
-  /** Unreadable items that a mailbox may lose on the way; one that has more stays. */
+  /** The maximum number of corrupted items to skip per mailbox. A mailbox that has more is not moved. */
   readonly skipCorrupt: number;
-  /** Times of day, `22:00`: when it begins, and after when no further mailbox is begun. */
+  /**
+   * The start and end of the move window, as times of day such as `22:00`. No mailbox move starts after the
+   * end.
+   */
   readonly beginsAt?: string;
   readonly endsAt?: string;
 }
 
 const dayMs = hours(24);
 
-/** Ms until the move begins, and until it is broken off (null = never). */
+/** Returns the delays in ms until the move window opens and closes. `end` is null if it never closes. */
 function scheduleOf(world: World, { beginsAt, endsAt }: MoveMailboxes) {
   const begin = beginsAt === undefined ? 0 : (untilTimeOfDay(world, beginsAt) ?? 0);
   const end = endsAt === undefined ? null : (untilTimeOfDay(world, endsAt) ?? 0);
-  // An end before the beginning is that of the next day.
+  // An end time that is not after the start time refers to the next day.
   return { begin, end: end !== null && end <= begin ? end + dayMs : end };
 }
 
@@ -78,7 +81,7 @@ function query(world: World, command: MoveMailboxes): Verdict {
   return { ...verdict, simSeconds: (count * world.timing.moveMailboxMs) / 1000 };
 }
 
-/** Exchange Tasks ▸ Move Mailbox: one mailbox after the other; each user is without mail while the own mailbox moves (E-68). */
+/** Moves mailboxes one at a time. Each user loses access while their own mailbox is being moved (E-68). */
 export const moveMailboxes: CommandSpec<MoveMailboxes> = {
   type: 'moveMailboxes',
   schema: () =>

@@ -7,7 +7,7 @@ import { beginMoveReplicas, moveReplicasMs, publicStoreWorks } from '../role-cha
 import { hasRole, publicStoreOf } from '../server-roles.ts';
 import { managedServer, theServer } from './exchange-support.ts';
 
-/** Move All Replicas of the public folder store of `server`. */
+/** `server` hosts the source public folder store. */
 export interface MoveReplicas {
   readonly type: 'moveReplicas';
   readonly node: string;
@@ -15,7 +15,7 @@ export interface MoveReplicas {
   readonly toServer: string;
 }
 
-/** The server has a public folder store, and it is mounted. */
+/** Checks that the server has a public folder store and that the store is mounted. */
 function storeRefusal(world: World, server: string): Refusal {
   const evs = theServer(world, server);
   const placed = publicStoreOf(evs);
@@ -28,7 +28,7 @@ function storeRefusal(world: World, server: string): Refusal {
 const isUnderWay = (world: World): boolean =>
   rows(world, 'job').some(({ jobKind, state }) => jobKind === 'moveReplicas' && state === 'running');
 
-/** Move All Replicas: the content of the public folders goes to another server; nobody notices, but it takes its time (E-68). */
+/** Moves all public folder replicas to another server. The move takes time but causes no downtime (E-68). */
 export const moveReplicas: CommandSpec<MoveReplicas> = {
   type: 'moveReplicas',
   schema: () => z.strictObject({ node: z.string(), server: z.string(), toServer: z.string() }),

@@ -13,30 +13,30 @@ import type { DomainGroup } from '../../windows/principals.ts';
 import { isPrincipal, principalName } from '../../windows/security.ts';
 import type { Directory, Job, JobStep } from '../../windows/world.ts';
 
-/** What tells the two preparations of the directory apart (E-39b). */
+/** The settings that differ between ForestPrep and DomainPrep (E-39b). */
 export interface Preparation {
   readonly kind: 'prepareForest' | 'prepareDomain';
   readonly prompt: string;
-  /** What is true of the directory afterwards. */
+  /** The directory flag that is set on success. */
   readonly sets: keyof Pick<Directory, 'forestPrepared' | 'domainPrepared'>;
   readonly duration: keyof Pick<TimingProfile, 'prepareForestMs' | 'prepareDomainMs'>;
   readonly steps: readonly JobStep[];
-  /** What has to be so before, besides a computer of the domain that reaches a domain controller. */
+  /** An extra precondition. The computer must also be a domain member that can reach a domain controller. */
   readonly first: (world: World) => Refusal;
-  /** Groups of the domain in which whoever runs it has to be. */
+  /** The domain groups that the logged-on user must belong to. */
   readonly groups: readonly DomainGroup[];
-  /** What it does besides. */
+  /** Applies any additional changes on success. */
   readonly finish?: (tx: Tx, command: PreparationCommand) => void;
 }
 
-/** Either of them, run on this computer. */
+/** A ForestPrep or DomainPrep command that runs on `node`. */
 export interface PreparationCommand {
   readonly type: Preparation['kind'];
   readonly node: string;
   readonly administrator?: string;
 }
 
-/** The directory is changed in one place at a time. */
+/** Only one computer at a time can prepare Active Directory. */
 function nobodyPrepares(world: World, own: string): Refusal {
   const other = rows(world, 'job').find(
     ({ jobKind, state, node }) =>
@@ -48,7 +48,10 @@ function nobodyPrepares(world: World, own: string): Refusal {
   return refuseIf(other !== undefined, 'exchange.otherNodePreparing', { node });
 }
 
-/** ForestPrep is told who administers Exchange first; a second run asks for nobody (E-35). */
+/**
+ * Checks the account named as the first Exchange administrator. It is ignored if ForestPrep has already run
+ * (E-35).
+ */
 function administratorRefusal(world: World, administrator: string | undefined): Refusal {
   if (administrator === undefined || world.directory.forestPrepared) return null;
   const account = principalName(world, administrator);
@@ -72,7 +75,10 @@ function judgePreparation(
   ]);
 }
 
-/** Setup has come to its end: the directory is prepared, or why it is not: the controller may have gone meanwhile. */
+/**
+ * Completes ForestPrep or DomainPrep. Validates again, because the domain controller may have become
+ * unreachable. Returns null or a failure code.
+ */
 export function finishPreparation(preparation: Preparation, tx: Tx, { payload }: Job): string | null {
   const command = payload as unknown as PreparationCommand;
   const verdict = judgePreparation(tx.world, command, preparation);
@@ -82,13 +88,16 @@ export function finishPreparation(preparation: Preparation, tx: Tx, { payload }:
   return null;
 }
 
-/** Setup with `/ForestPrep` or `/DomainPrep`. Doing it again changes nothing, and is told beforehand. */
+/**
+ * Builds the shared part of the ForestPrep and DomainPrep specs. Repeating either command produces a warning
+ * and changes nothing.
+ */
 export function preparationCommand(
   preparation: Preparation,
 ): Omit<CommandSpec<PreparationCommand>, 'type' | 'schema'> {
   const { kind, prompt, sets, duration, steps } = preparation;
   return {
-    place: 'Exchange Setup on a computer of the domain',
+    place: 'Exchange Setup on a domain member',
     prompt,
     query(world, command) {
       const verdict = noJob(world, command.node) ?? judgePreparation(world, command, preparation);

@@ -26,11 +26,14 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** DomainPrep has ended. Null, or why it failed. */
+/** Completes DomainPrep. Returns null or a failure code. */
 export const finishPrepareDomain = (tx: Tx, job: JobOf<'prepareDomain'>): string | null =>
   finishPreparation(domain, tx, job);
 
-/** DomainPrep: the groups of Exchange and their rights, once for each domain, after ForestPrep (E-39b). */
+/**
+ * Runs DomainPrep, which creates the Exchange groups and permissions. It is needed once per domain, after
+ * ForestPrep (E-39b).
+ */
 export const prepareDomain: CommandSpec<PrepareDomain> = {
   type: 'prepareDomain',
   schema: () => z.strictObject({ node: z.string() }),

@@ -12,7 +12,10 @@ import {
   preparationCommand,
 } from './preparation-support.ts';
 
-/** ForestPrep, run on this computer (E-39b). `administrator`: the first Exchange Full Administrator; absent = who runs it (E-35). */
+/**
+ * Runs ForestPrep on `node` (E-39b). `administrator` becomes the first Exchange Full Administrator and
+ * defaults to the logged-on user (E-35).
+ */
 export interface PrepareForest {
   readonly type: 'prepareForest';
   readonly node: string;
@@ -30,7 +33,7 @@ const forest: Preparation = {
   finish: nameAdministrator,
 };
 
-/** The first Exchange Full Administrator: who was named, else who ran it (E-35). */
+/** Makes the named account, or else the logged-on user, the first Exchange Full Administrator (E-35). */
 function nameAdministrator(tx: Tx, command: PreparationCommand): void {
   const { directory } = tx.world;
   if (directory.forestPrepared) return;
@@ -38,7 +41,7 @@ function nameAdministrator(tx: Tx, command: PreparationCommand): void {
     tx.world,
     command.administrator ?? loggedOnUser(theNode(tx.world, command.node)) ?? '',
   );
-  if (sameName(account, 'Administrator')) return; // The role that it has by itself.
+  if (sameName(account, 'Administrator')) return; // This account has the role by default.
   tx.setDirectory({ ...directory, exchangeDelegations: [{ account, role: 'fullAdministrator' }] });
 }
 
@@ -48,11 +51,14 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** ForestPrep has ended. Null, or why it failed. */
+/** Completes ForestPrep. Returns null or a failure code. */
 export const finishPrepareForest = (tx: Tx, job: JobOf<'prepareForest'>): string | null =>
   finishPreparation(forest, tx, job);
 
-/** ForestPrep: the schema learns what Exchange is, once for the forest (E-39b). */
+/**
+ * Runs ForestPrep, which extends the Active Directory schema for Exchange. It is needed once per forest
+ * (E-39b).
+ */
 export const prepareForest: CommandSpec<PrepareForest> = {
   type: 'prepareForest',
   schema: () => z.strictObject({ node: z.string(), administrator: z.optional(z.string()) }),

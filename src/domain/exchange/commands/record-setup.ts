@@ -6,7 +6,7 @@ import { runningNode, theNode } from '../../windows/commands/computer-checks.ts'
 import type { AnswerFile, ExchangeComponent } from '../../windows/world.ts';
 import { choicesRefusal } from './setup-support.ts';
 
-/** `setup /createunattend:FILE`: keeps the choices of Setup in a text file of the node instead of carrying them out. */
+/** `file` is the answer file to write, and `path` is the installation folder to record in it. */
 export interface RecordSetup {
   readonly type: 'recordSetup';
   readonly node: string;
@@ -15,7 +15,7 @@ export interface RecordSetup {
   readonly path: string;
 }
 
-/** A file of the node's own drive: in its root, or in the folder of Windows. */
+/** The answer file must be in the root of drive C or in its Windows folder. */
 function fileRefusal(file: string): Refusal {
   return refuseIf(!/^c:\\(windows\\)?[^\\/:*?"<>|]+$/i.test(file), 'exchange.fileInvalid', { file });
 }
@@ -27,7 +27,10 @@ function withFile(world: World, node: string, answers: AnswerFile): readonly Ans
   return [...others, answers];
 }
 
-/** `setup /createunattend:FILE`: Setup keeps what it was told in a text file and changes nothing else on the node. A file of that name is replaced. */
+/**
+ * Saves the Setup options to an answer file without installing anything (`setup /createunattend:FILE`). An
+ * existing file is overwritten.
+ */
 export const recordSetup: CommandSpec<RecordSetup> = {
   type: 'recordSetup',
   schema: () =>

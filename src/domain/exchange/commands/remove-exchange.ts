@@ -12,18 +12,21 @@ import type { ComputerNode, JobOf } from '../../windows/world.ts';
 import { builtServers } from '../exchange-resources.ts';
 import { setupElsewhere, virtualServerHere } from './setup-support.ts';
 
-/** Setup with the action Remove (E-71). */
+/** Runs Exchange Setup with the Remove action (E-71). */
 export interface RemoveExchange {
   readonly type: 'removeExchange';
   readonly node: string;
 }
 
-/** Whether no other node of the cluster has Exchange. */
+/** Whether no other cluster node has Exchange installed. */
 function isLastOne(world: World, { id }: ComputerNode): boolean {
   return members(world).every((node) => node.id === id || node.exchange === null);
 }
 
-/** The resource types go with the last node, so nothing may be left that is made of them. */
+/**
+ * Uninstalling from the last node unregisters the Exchange resource types, so every EVS must be removed
+ * first.
+ */
 function leftoverRefusal(world: World, node: ComputerNode): Refusal {
   const [left] = builtServers(world);
   const isLeft = left !== undefined && node.clusterMember && isLastOne(world, node);
@@ -51,7 +54,10 @@ declare module '../../windows/world.ts' {
   }
 }
 
-/** Setup has ended: the program files are gone, with the last node the resource types too (E-71). Null, or why not. */
+/**
+ * Removes the program files and, on the last node, the Exchange resource types (E-71). Returns null or a
+ * failure code.
+ */
 export function finishRemoveExchange(tx: Tx, { payload }: JobOf<'removeExchange'>): string | null {
   const { node } = payload;
   const verdict = judgeRemoval(tx.world, node);
@@ -63,7 +69,7 @@ export function finishRemoveExchange(tx: Tx, { payload }: JobOf<'removeExchange'
   return null;
 }
 
-/** Exchange Setup with the action Remove, while no virtual server is on the node (E-71). */
+/** Uninstalls Exchange from a node that does not currently host an EVS (E-71). */
 export const removeExchange: CommandSpec<RemoveExchange> = {
   type: 'removeExchange',
   schema: () => nameOnly('node'),

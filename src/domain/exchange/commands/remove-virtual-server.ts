@@ -19,13 +19,13 @@ import {
 import type { ExchangeVirtualServer } from '../world.ts';
 import { attendantChecks, theServer } from './virtual-server-support.ts';
 
-/** By the System Attendant, as the menu has it (E-69). */
+/** `resource` names the System Attendant, whose context menu offers this command (E-69). */
 export interface RemoveVirtualServer {
   readonly type: 'removeVirtualServer';
   readonly resource: string;
 }
 
-/** The one MTA of the cluster goes with the last virtual server (E-67). */
+/** The EVS that hosts the cluster's only MTA must be removed last (E-67). */
 function mtaRefusal(world: World, evs: ExchangeVirtualServer): Refusal {
   const others = builtServers(world).filter(({ id }) => id !== evs.id);
   const isNeeded = ownsMta(world, evs) && others.length > 0;
@@ -35,7 +35,10 @@ function mtaRefusal(world: World, evs: ExchangeVirtualServer): Refusal {
   });
 }
 
-/** What the product calls the roles that another server must take over, in the order in which it asks for them (E-68). */
+/**
+ * The rejection reason for each role that must be transferred first, in the order that Exchange checks them
+ * (E-68).
+ */
 const roleReasons = [
   ['routingGroupMaster', 'exchange.isRoutingMaster'],
   ['postmaster', 'exchange.hasPostmaster'],
@@ -44,7 +47,10 @@ const roleReasons = [
   ['bridgehead', 'exchange.isBridgehead'],
 ] as const satisfies readonly (readonly [ServerRole, ReasonCode])[];
 
-/** As long as others are there, what they need of this server has to be theirs first; the last server takes it all along (E-68). */
+/**
+ * Checks that no other EVS depends on this server's roles or public folder store. The last EVS is exempt
+ * (E-68).
+ */
 function roleRefusal(world: World, evs: ExchangeVirtualServer): Refusal {
   const names = (list: readonly ExchangeVirtualServer[]): string => list.map(({ name }) => name).join(', ');
   const others = builtServers(world).filter(({ id }) => id !== evs.id);
@@ -64,7 +70,10 @@ function roleRefusal(world: World, evs: ExchangeVirtualServer): Refusal {
   });
 }
 
-/** Remove Exchange Virtual Server: its object leaves the directory, its Exchange resources the cluster; name, address and disks stay (E-67 to E-69). */
+/**
+ * Removes an EVS from Active Directory and deletes its Exchange resources. Its Network Name, IP Address and
+ * disk resources remain (E-67 to E-69).
+ */
 export const removeVirtualServer: CommandSpec<RemoveVirtualServer> = {
   type: 'removeVirtualServer',
   schema: () => nameOnly('resource'),

@@ -6,13 +6,13 @@ import { patchStore } from '../store-building.ts';
 import type { StoreFields } from './exchange-support.ts';
 import { knownStore, managedServer, storeFields, theServer, theStore } from './exchange-support.ts';
 
-/** `publicServer`: whose public folder store the users of the mailbox store open. */
+/** `publicServer` hosts the public folder store that becomes the default. */
 export interface SetDefaultPublicStore extends StoreFields {
   readonly type: 'setDefaultPublicStore';
   readonly publicServer: string;
 }
 
-/** Properties of a mailbox store ▸ General: the server whose public folder store its users open (E-68). */
+/** Sets the default public folder store for the users of a mailbox store (E-68). */
 export const setDefaultPublicStore: CommandSpec<SetDefaultPublicStore> = {
   type: 'setDefaultPublicStore',
   schema: () => z.strictObject({ ...storeFields, publicServer: z.string() }),

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { serviceRuns } from '../exchange-servers.ts';
 import { managedServer, theServer } from './exchange-support.ts';
 
-/** Whether the MTA is watched (E-72). */
+/** `watchMta` turns MTA monitoring on or off (E-72). */
 export interface SetMonitoring {
   readonly type: 'setMonitoring';
   readonly node: string;
@@ -12,7 +12,10 @@ export interface SetMonitoring {
   readonly watchMta: boolean;
 }
 
-/** Properties of a server ▸ Monitoring: whether its MTA is among the services that are watched. Only the first virtual server of a cluster has one (E-72). */
+/**
+ * Adds the MTA to a server's monitored services or removes it. Only the first EVS in a cluster has an MTA
+ * (E-72).
+ */
 export const setMonitoring: CommandSpec<SetMonitoring> = {
   type: 'setMonitoring',
   schema: () => z.strictObject({ node: z.string(), server: z.string(), watchMta: z.boolean() }),

@@ -16,15 +16,15 @@ export interface SetProtocolProperties {
   readonly node: string;
   readonly server: string;
   readonly protocol: MailProtocol;
-  /** (All Unassigned) instead of the server's own address (E-74). */
+  /** Whether to listen on (All Unassigned) instead of the EVS address (E-74). */
   readonly unassigned?: boolean;
-  /** Null = no log (E-73). */
+  /** Null disables logging (E-73). */
   readonly logDirectory?: string | null;
-  /** Of HTTP only (E-75). */
+  /** Applies only to HTTP (E-75). */
   readonly requireSsl?: boolean;
 }
 
-/** A folder for the log: on a local drive, which the nodes do not share, or on a disk of the server's group (E-73). */
+/** Checks that the SMTP log folder is on a local drive or on one of the server's own shared disks (E-73). */
 function logRefusal(world: World, { server, protocol, logDirectory }: SetProtocolProperties): Refusal {
   if (typeof logDirectory !== 'string') return null;
   if (protocol !== 'smtp') return refused('protocol.noLog', { protocol }) as Refusal;
@@ -33,7 +33,9 @@ function logRefusal(world: World, { server, protocol, logDirectory }: SetProtoco
   return isOnSharedDisk(world, logDirectory) ? dataPathRefusal(world, server, logDirectory) : null;
 }
 
-/** E-75: where a certificate is missing, and who comes without SSL. */
+/**
+ * Warns about nodes that have no certificate and about front-end servers, which connect without SSL (E-75).
+ */
 function sslWarnings(world: World, server: string): readonly Reason[] {
   const nodes = nodesWithoutCertificate(world, theServer(world, server)).map(({ name }) => name);
   return [
@@ -58,7 +60,10 @@ function warningsOf(
   ];
 }
 
-/** Properties of a protocol's virtual server: the address on which it listens, for SMTP its log, and for HTTP whether browsers must come by SSL (E-73 to E-75). An address counts when the resource next comes online. */
+/**
+ * Sets a protocol virtual server's IP binding, SMTP log folder or HTTP SSL requirement (E-73 to E-75). A new
+ * binding takes effect the next time the resource comes online.
+ */
 export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
   type: 'setProtocolProperties',
   schema: () =>
@@ -70,7 +75,7 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
       logDirectory: z.optional(z.nullable(z.string())),
       requireSsl: z.optional(z.boolean()),
     }),
-  place: 'Exchange System Manager ▸ virtual server of a protocol ▸ Properties ▸ General',
+  place: 'Exchange System Manager ▸ protocol virtual server ▸ Properties ▸ General',
   query(world, command) {
     const { node, server, protocol } = command;
     const verdict = judge([

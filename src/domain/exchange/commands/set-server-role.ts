@@ -14,7 +14,10 @@ export interface SetServerRole {
   readonly server: string;
 }
 
-/** Gives a server what one server does for the others: master or bridgehead of its routing group, Recipient Update Service, mailbox of the postmaster account (E-68). */
+/**
+ * Assigns a role to a server: routing group master, bridgehead, Recipient Update Service host or postmaster
+ * mailbox host (E-68).
+ */
 export const setServerRole: CommandSpec<SetServerRole> = {
   type: 'setServerRole',
   schema: () => z.strictObject({ node: z.string(), role: z.enum(givenRoles), server: z.string() }),

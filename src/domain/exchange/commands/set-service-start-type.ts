@@ -5,7 +5,7 @@ import { runningNode, theNode } from '../../windows/commands/computer-checks.ts'
 import type { ProtocolService, ServiceStartType } from '../../windows/world.ts';
 import { protocolServices, serviceStartTypes } from '../protocol-services.ts';
 
-/** On this computer only (E-23). */
+/** The setting applies only to `node` (E-23). */
 export interface SetServiceStartType {
   readonly type: 'setServiceStartType';
   readonly node: string;
@@ -13,7 +13,10 @@ export interface SetServiceStartType {
   readonly startType: ServiceStartType;
 }
 
-/** Services ▸ POP3 or IMAP4 ▸ Startup type, on one computer: without it their resources do not come online there (E-23). A service that runs goes on. */
+/**
+ * Sets the startup type of the POP3 or IMAP4 service on one node. While the service is disabled, its
+ * resources cannot come online there (E-23). A running service is not stopped.
+ */
 export const setServiceStartType: CommandSpec<SetServiceStartType> = {
   type: 'setServiceStartType',
   schema: () =>

@@ -21,7 +21,10 @@ export interface SetStorageGroupPaths extends StorageGroupFields {
   readonly systemPath: string;
 }
 
-/** Properties of a storage group: where its logs and its system files lie. All of its stores are dismounted while they are moved (E-4, A-37). */
+/**
+ * Moves a storage group's transaction logs and system files. All its stores are dismounted during the move
+ * (E-4, A-37).
+ */
 export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
   type: 'setStorageGroupPaths',
   schema: () => z.strictObject({ ...groupFields, logPath: z.string(), systemPath: z.string() }),

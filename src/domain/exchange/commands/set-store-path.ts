@@ -21,7 +21,7 @@ export interface SetStorePath extends StoreFields {
   readonly database: string;
 }
 
-/** Properties of a store ▸ Database: where its files lie. It is dismounted while they are moved (E-4, A-37). */
+/** Moves a store's database files. The store is dismounted during the move (E-4, A-37). */
 export const setStorePath: CommandSpec<SetStorePath> = {
   type: 'setStorePath',
   schema: () => z.strictObject({ ...storeFields, database: z.string() }),

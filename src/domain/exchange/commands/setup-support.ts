@@ -4,7 +4,7 @@ import type { World } from '../../core/world.ts';
 import type { ComputerNode, ExchangeComponent } from '../../windows/world.ts';
 import { attendantOf } from '../exchange-resources.ts';
 
-/** Setup works on one node of the cluster at a time, whether it installs or removes (E-39a). */
+/** Setup can install or remove Exchange on only one cluster node at a time (E-39a). */
 export function setupElsewhere(world: World, { id }: ComputerNode): Refusal {
   const isBusy = rows(world, 'job').some(
     ({ jobKind, state, node }) =>
@@ -13,7 +13,7 @@ export function setupElsewhere(world: World, { id }: ComputerNode): Refusal {
   return refuseIf(isBusy, 'exchange.otherNodeInstalling');
 }
 
-/** Program files of a node are not taken away under a virtual server that it has (E-71, E-76). */
+/** Setup cannot replace or remove program files while the node hosts an EVS (E-71, E-76). */
 export function virtualServerHere(world: World, { id, name }: ComputerNode): Refusal {
   const evs = rows(world, 'evs').find(
     (row) => attendantOf(world, row) !== undefined && world.entities.group[row.group]?.owner === id,
@@ -21,7 +21,7 @@ export function virtualServerHere(world: World, { id, name }: ComputerNode): Ref
   return refuseIf(evs !== undefined, 'exchange.evsOnNode', { evs: evs?.name ?? '', node: name });
 }
 
-/** What Setup is told: both components, and a folder of the local disk (E-3). */
+/** Checks that both components are selected and that the installation folder is on a local disk (E-3). */
 export function choicesRefusal(
   world: World,
   { components, path }: { readonly components: readonly ExchangeComponent[]; readonly path: string },

@@ -5,20 +5,20 @@ import type { World } from '../../core/world.ts';
 import { upgradeServer } from '../exchange-upgrade.ts';
 import { attendantChecks, theServer } from './virtual-server-support.ts';
 
-/** E-77. */
+/** `resource` names the System Attendant of the EVS to upgrade (E-77). */
 export interface UpgradeVirtualServer {
   readonly type: 'upgradeVirtualServer';
   readonly resource: string;
 }
 
-/** The new version has to be where the virtual server is. */
+/** The node that hosts the EVS must be upgraded first. */
 function nodeRefusal(world: World, resource: string): Refusal {
   const group = must(world.entities.group[theResource(world, resource).group]);
   const owner = must(world.entities.node[group.owner]);
   return refuseIf(owner.exchange?.version === '2000', 'exchange.nodeOld', { node: owner.name });
 }
 
-/** Upgrade Exchange Virtual Server: from then on it runs only where the program files of Exchange 2003 are (E-77). */
+/** Upgrades an EVS. Afterward, it can run only on nodes that have Exchange 2003 installed (E-77). */
 export const upgradeVirtualServer: CommandSpec<UpgradeVirtualServer> = {
   type: 'upgradeVirtualServer',
   schema: () => nameOnly('resource'),

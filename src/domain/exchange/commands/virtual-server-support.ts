@@ -8,17 +8,20 @@ import { reachesDirectory } from '../../windows/network.ts';
 import { evsOf } from '../exchange-resources.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
 
-/** The EVS that a System Attendant stands for; undefined for any other resource. */
+/** Returns the EVS that a System Attendant belongs to, or undefined for any other resource. */
 function evsOfAttendant(world: World, resource: string): ExchangeVirtualServer | undefined {
   const row = resourceNamed(world, resource);
   return row !== undefined && isAttendant(row) ? evsOf(world, { id: row.group }) : undefined;
 }
 
-/** The EVS of a command that was allowed. */
+/** Returns the EVS whose System Attendant is named in a validated command. Throws if there is none. */
 export const theServer = (world: World, resource: string): ExchangeVirtualServer =>
   must(evsOfAttendant(world, resource));
 
-/** What both commands of a System Attendant's menu ask: it is there, it is offline with all that hangs on it, and its node can write to the directory (E-69, E-77). */
+/**
+ * The checks for removing or upgrading an EVS. Its System Attendant must exist and be offline along with its
+ * dependents, and the owner node must be able to update Active Directory (E-69, E-77).
+ */
 export function attendantChecks(world: World, resource: string): readonly (() => Refusal)[] {
   return [
     () => clusterAnswers(world),
@@ -32,7 +35,7 @@ export function attendantChecks(world: World, resource: string): readonly (() =>
   ];
 }
 
-/** The work is done on the node that has the group. */
+/** The operation runs on the group's owner node, which needs Exchange and access to Active Directory. */
 function ownerRefusal(world: World, resource: string): Refusal {
   const group = world.entities.group[theResource(world, resource).group];
   const owner = must(group === undefined ? undefined : world.entities.node[group.owner]);

@@ -8,16 +8,16 @@ import { prospect } from '../readiness.ts';
 import { maintenanceCost } from '../scripts.ts';
 import type { MaintenanceJob } from '../world.ts';
 
-/** A job of the agent on a node. */
+/** Identifies a maintenance job in a command. */
 export interface JobFields {
   readonly node: string;
   readonly job: string;
 }
 
-/** Fields of a command about a job. */
+/** The schema shape for `JobFields`. */
 export const jobFields = { node: z.string().check(z.minLength(1)), job: z.string() };
 
-/** The node runs and has GOexchange Server. */
+/** Checks that the node is running and has GOexchange Server installed. */
 export function runningAgent(world: World, node: string): Refusal {
   return (
     runningNode(world, node) ??
@@ -25,7 +25,7 @@ export function runningAgent(world: World, node: string): Refusal {
   );
 }
 
-/** The same, and no job is under way there. */
+/** Checks that the agent is running and has no job in progress. */
 export function idleAgent(world: World, node: string): Refusal {
   const absent = runningAgent(world, node);
   if (absent !== null) return absent;
@@ -33,7 +33,7 @@ export function idleAgent(world: World, node: string): Refusal {
   return refuseIf(run !== undefined, 'goexchange.busy', { node, job: run?.job ?? '' });
 }
 
-/** The agent answers and has such a job. */
+/** Checks that the agent is running and that the job exists. */
 export function knownJob(world: World, { node, job }: JobFields): Refusal {
   return (
     runningAgent(world, node) ??
@@ -44,11 +44,11 @@ export function knownJob(world: World, { node, job }: JobFields): Refusal {
   );
 }
 
-/** The job of a command that was allowed. */
+/** Returns the job named in a validated command. Throws if it does not exist. */
 export const theJob = (world: World, { node, job }: JobFields): MaintenanceJob =>
   must(maintenanceJobNamed(theNode(world, node), job));
 
-/** What to know before a job runs: that it would come to nothing, or who has no mail meanwhile (GX-35). */
+/** Warns that the job would fail, or else how many users would lose mailbox access while it runs (GX-35). */
 export function jobWarnings(world: World, fields: JobFields, limitMs?: number): readonly Reason[] {
   const node = theNode(world, fields.node);
   const job = theJob(world, fields);

@@ -11,11 +11,14 @@ import { type JobFields, jobFields, runningAgent } from './agent-checks.ts';
 export interface CreateMaintenanceJob extends JobFields {
   readonly type: 'createMaintenanceJob';
   readonly script: MaintenanceScript;
-  /** Absent = all stores. */
+  /** The store to maintain. Defaults to all stores. */
   readonly only?: StoreName;
 }
 
-/** A script for one store of the designated virtual server, or for all (GX-5). It does not run yet. */
+/**
+ * Defines a job that applies a script to one or all stores on the designated EVS (GX-5). It does not start
+ * the job.
+ */
 export const createMaintenanceJob: CommandSpec<CreateMaintenanceJob> = {
   type: 'createMaintenanceJob',
   schema: () =>

@@ -12,7 +12,7 @@ export interface DeleteMaintenanceJob extends JobFields {
   readonly type: 'deleteMaintenanceJob';
 }
 
-/** Deletes a job with its plan; its reports stay in the history. */
+/** Deletes a job and its schedule. Its reports remain in the history. */
 export const deleteMaintenanceJob: CommandSpec<DeleteMaintenanceJob> = {
   type: 'deleteMaintenanceJob',
   schema: () => z.strictObject(jobFields),

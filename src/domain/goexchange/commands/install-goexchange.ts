@@ -8,7 +8,9 @@ export interface InstallGoExchange extends Licensing {
   readonly type: 'installGoExchange';
 }
 
-/** Puts GOexchange Server on a node, for one of the virtual servers that are there (GX-1, GX-43). */
+/**
+ * Installs GOexchange Server on a node and assigns it to one of the EVSs that the node hosts (GX-1, GX-43).
+ */
 export const installGoExchange: CommandSpec<InstallGoExchange> = {
   type: 'installGoExchange',
   schema: licensingSchema,

@@ -6,11 +6,14 @@ export interface LicenseGoExchange extends Licensing {
   readonly type: 'licenseGoExchange';
 }
 
-/** Licenses a node anew: the only way to another virtual server, or to more mailboxes (GX-43, GX-50). */
+/**
+ * Relicenses a node. This is the only way to change its designated EVS or raise its mailbox limit (GX-43,
+ * GX-50).
+ */
 export const licenseGoExchange: CommandSpec<LicenseGoExchange> = {
   type: 'licenseGoExchange',
   schema: licensingSchema,
-  place: 'GOexchange ▸ server ▸ Licence Wizard',
+  place: 'GOexchange ▸ server ▸ License Wizard',
   query: (world, command) => idleAgent(world, command.node) ?? judgeLicensing(world, command),
   execute: designate,
 };

@@ -10,16 +10,16 @@ import { putLicence } from '../agent-changes.ts';
 import { activeServers, licenceOf } from '../agents.ts';
 import type { LicenceTerms } from '../world.ts';
 
-/** What the installer and the licence wizard both ask (GX-43). */
+/** The input that Setup and the License Wizard have in common (GX-43). */
 export interface Licensing {
   readonly node: string;
-  /** Absent = the only one on the node. */
+  /** Can be omitted if the node hosts only one EVS. */
   readonly evs?: string;
-  /** Absent = as many as were bought, or as there are. */
+  /** Defaults to the purchased mailbox limit, or else to the number of mailboxes on the EVS. */
   readonly mailboxes?: number;
 }
 
-/** Schema of both commands. */
+/** The schema for `installGoExchange` and `licenseGoExchange`. */
 export const licensingSchema = () =>
   z.strictObject({
     node: z.string().check(z.minLength(1)),
@@ -31,7 +31,10 @@ function chosenServer(world: World, { node, evs }: Licensing): ExchangeVirtualSe
   return activeServers(world, theNode(world, node)).find(({ name }) => sameName(name, evs ?? name));
 }
 
-/** The licence that the node would have; undefined where all that were bought belong to others (GX-45). */
+/**
+ * Returns the license that the node would receive, or undefined if all purchased licenses are issued to other
+ * nodes (GX-45).
+ */
 function termsFor(world: World, command: Licensing): LicenceTerms | undefined {
   const { boughtLicences: bought, issuedLicences: issued = [] } = world;
   const own = licenceOf(world, theNode(world, command.node));
@@ -58,7 +61,10 @@ function warningsOf(world: World, command: Licensing): readonly Reason[] {
   return warnings;
 }
 
-/** Only what is in the Active Groups of the node is offered, and of two somebody has to choose (X-3, X-5, GX-44). */
+/**
+ * Validates the EVS and mailbox count. The EVS must be in the node's Active Groups, and must be named if
+ * there is more than one (X-3, X-5, GX-44).
+ */
 export function judgeLicensing(world: World, command: Licensing): Verdict {
   const { node, evs, mailboxes = 0 } = command;
   const offered = activeServers(world, theNode(world, node)).length;
@@ -76,7 +82,7 @@ export function judgeLicensing(world: World, command: Licensing): Verdict {
   return verdict.ok ? { ok: true, warnings: warningsOf(world, command) } : verdict;
 }
 
-/** Ties the agent of a node to its virtual server; jobs and history that it has stay. */
+/** Licenses the node's agent and assigns it to the selected EVS. Existing jobs and history are preserved. */
 export function designate(tx: Tx, command: Licensing): void {
   const { id, name, goexchange = { jobs: [], runs: [] } } = theNode(tx.world, command.node);
   const evs = must(chosenServer(tx.world, command)).name;

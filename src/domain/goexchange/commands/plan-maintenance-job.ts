@@ -11,19 +11,21 @@ import { type JobFields, jobFields, jobWarnings, knownJob } from './agent-checks
 
 export interface PlanMaintenanceJob extends JobFields {
   readonly type: 'planMaintenanceJob';
-  /** Time of day, `22:00`: the next such one. */
+  /** A time of day, such as `22:00`. The job starts at its next occurrence. */
   readonly beginsAt: string;
-  /** So many days after that. */
+  /** Delays the first start by this many days. */
   readonly daysLater?: number;
-  /** Absent = once. */
+  /** If absent, the job runs once. */
   readonly every?: Repetition;
-  /** Run time limit: the time of day at which it is cancelled. */
+  /** The time of day at which a run that is still in progress is canceled. */
   readonly endsAt?: string;
 }
 
 const dayMs = hours(24);
 
-/** The plan that the command would make now. A time of day is the next such one, never this very instant. */
+/**
+ * Returns the schedule that the command would create. A start time equal to the current time means tomorrow.
+ */
 export function maintenancePlanOf(
   world: World,
   { beginsAt, daysLater = 0, every, endsAt }: PlanMaintenanceJob,
@@ -36,7 +38,7 @@ export function maintenancePlanOf(
   };
 }
 
-/** Says when a job runs, in place of the plan that it had (GX-6). */
+/** Schedules a job, replacing any existing schedule (GX-6). */
 export const planMaintenanceJob: CommandSpec<PlanMaintenanceJob> = {
   type: 'planMaintenanceJob',
   schema: () =>
@@ -47,7 +49,7 @@ export const planMaintenanceJob: CommandSpec<PlanMaintenanceJob> = {
       every: z.optional(z.enum(repetitions)),
       endsAt: z.optional(z.string()),
     }),
-  place: 'GOexchange ▸ job ▸ Plan',
+  place: 'GOexchange ▸ job ▸ Schedule',
   query: (world, command) =>
     knownJob(world, command) ??
     timeRefusal(world, command.beginsAt) ??

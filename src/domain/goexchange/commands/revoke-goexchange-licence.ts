@@ -9,11 +9,11 @@ export interface RevokeGoExchangeLicence {
   readonly node: string;
 }
 
-/** Takes the licence from a server that has left the cluster, so that another can have it (GX-51). */
+/** Revokes the license of a node that has left the cluster, so that another node can use it (GX-51). */
 export const revokeGoExchangeLicence: CommandSpec<RevokeGoExchangeLicence> = {
   type: 'revokeGoExchangeLicence',
   schema: () => nameOnly('node'),
-  place: 'GOexchange ▸ server ▸ Revoke Licence',
+  place: 'GOexchange ▸ server ▸ Revoke License',
   query(world, { node }) {
     const licence = () => licenceOf(world, theNode(world, node));
     return judge([

@@ -8,7 +8,10 @@ export interface RunMaintenanceJob extends JobFields {
   readonly type: 'runMaintenanceJob';
 }
 
-/** Runs a job at once, without notice or limit. Whether it can is for its own check to find (GX-26). */
+/**
+ * Starts a job immediately, with no user notification or time limit. The job verifies its prerequisites in
+ * its own check phase (GX-26).
+ */
 export const runMaintenanceJob: CommandSpec<RunMaintenanceJob> = {
   type: 'runMaintenanceJob',
   schema: () => z.strictObject(jobFields),

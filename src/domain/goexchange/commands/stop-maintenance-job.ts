@@ -10,7 +10,10 @@ export interface StopMaintenanceJob {
   readonly node: string;
 }
 
-/** Cancels the run of a node in good order: the work of its phase is lost, its stores are mounted [SIM]. */
+/**
+ * Cancels a node's running job cleanly. Work in the current phase is discarded, and the stores are remounted
+ * [SIM].
+ */
 export const stopMaintenanceJob: CommandSpec<StopMaintenanceJob> = {
   type: 'stopMaintenanceJob',
   schema: () => nameOnly('node'),

@@ -10,7 +10,10 @@ export interface UninstallGoExchange {
   readonly node: string;
 }
 
-/** Removes GOexchange Server with its jobs and its history. The licence stays that of this server (GX-51). */
+/**
+ * Uninstalls GOexchange Server and deletes its jobs and history. The license remains issued to the node
+ * (GX-51).
+ */
 export const uninstallGoExchange: CommandSpec<UninstallGoExchange> = {
   type: 'uninstallGoExchange',
   schema: () => nameOnly('node'),

@@ -9,11 +9,11 @@ export interface UnplanMaintenanceJob extends JobFields {
   readonly type: 'unplanMaintenanceJob';
 }
 
-/** Takes a job out of the plan; a run that is under way goes on. */
+/** Removes a job's schedule. A run in progress continues. */
 export const unplanMaintenanceJob: CommandSpec<UnplanMaintenanceJob> = {
   type: 'unplanMaintenanceJob',
   schema: () => z.strictObject(jobFields),
-  place: 'GOexchange ▸ job ▸ Remove from Plan',
+  place: 'GOexchange ▸ job ▸ Remove from Schedule',
   query: (world, command) =>
     judge([
       () => knownJob(world, command),

@@ -8,27 +8,28 @@ import { isBroken, mend } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultFields } from './inject-fault.ts';
 
-/** Says what is broken and where, to whoever can mend it. */
+/** The suspected fault and its location, as reported to the technician. */
 export interface CallTechnician {
   readonly type: 'callTechnician';
   readonly fault: FaultKind;
   readonly target: FaultTarget;
 }
 
-/** Somebody who was called is done. */
+/** A queued event that marks the end of a technician's visit. */
 interface Visit extends QueuedEvent {
   readonly type: 'VISIT';
   readonly faultKind: FaultKind;
   readonly hit: string;
 }
 
-/** Whether somebody who was called is still at work. */
+/** Whether a technician's visit is in progress. */
 export const technicianIsBusy = (world: World): boolean =>
   world.queue.some(({ to, event }) => to === 'faults' && event.type === 'VISIT');
 
 /**
- * What the trainee's own hands do not reach, others mend: parts, other people's computers, the directory. They go where they
- * are sent, one after the other, and find nothing where nothing is broken: the diagnosis stays with the caller.
+ * Calls a technician for a fault that the trainee cannot repair, such as failed hardware, an external
+ * computer or Active Directory. The technician handles one call at a time and checks only the reported fault,
+ * so the trainee must still diagnose the problem.
  */
 export const callTechnician: CommandSpec<CallTechnician> = {
   type: 'callTechnician',
@@ -46,12 +47,12 @@ export const callTechnician: CommandSpec<CallTechnician> = {
     const visitMs = faultSpecs[fault].visitMs ?? 0;
     tx.emit('technician.called', hit, { faultKind: fault, hit, minutes: visitMs / 60_000 });
     tx.schedule('faults', visit, visitMs);
-    // The call is the beginning of the repair: the account has to hear of it now.
+    // The repair phase starts with the call, so the ledger must be updated now.
     tx.touched = true;
   },
 };
 
-/** The technician has looked where he was sent. */
+/** Ends a technician's visit and repairs the reported fault if it exists. */
 export function endVisit(tx: Tx, event: QueuedEvent): void {
   const { faultKind, hit } = event as Visit;
   const isFound = isBroken(tx.world, faultKind, hit);

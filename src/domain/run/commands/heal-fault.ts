@@ -11,7 +11,10 @@ export interface HealFault {
   readonly target: FaultTarget;
 }
 
-/** A broken part is replaced. What a trainee mends by hand, such as a cable or a power button, is not mended from here. */
+/**
+ * Repairs a fault immediately. Does not apply to faults that the trainee must fix manually, such as an
+ * unplugged cable.
+ */
 export const healFault: CommandSpec<HealFault> = {
   type: 'healFault',
   schema: () => faultFields,

@@ -7,7 +7,7 @@ import type { Tx } from '../../core/tx.ts';
 import { faultSpecs, hitOf } from '../faults/fault-specs.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 
-/** For instructors and scripts; a trainee may not give it. */
+/** Only instructors and scripts can issue this command. */
 export interface InjectFault {
   readonly type: 'injectFault';
   readonly fault: FaultKind;
@@ -16,7 +16,7 @@ export interface InjectFault {
 
 const text = z.string().check(z.minLength(1));
 
-/** Kind of fault and what it hits, as level files have it. */
+/** The schema for a fault kind and its target, as written in level files. */
 export const faultFields = z.strictObject({
   fault: z.enum(Object.keys(faultSpecs) as [FaultKind, ...FaultKind[]]),
   target: z.discriminatedUnion('kind', [
@@ -45,27 +45,32 @@ export const faultFields = z.strictObject({
   ]),
 });
 
-/** A fault on its way to what it hits. */
+/** A queued event that applies an injected fault. */
 interface Blow extends QueuedEvent {
   readonly type: 'INJECT';
-  /** What the event and the account of causes call it. */
+  /** The ID that identifies this fault in events and in the ledger. */
   readonly fault: string;
   readonly faultKind: FaultKind;
   readonly hit: string;
   readonly target: FaultTarget;
 }
 
-/** The last rules under which what a script's fault does counts as the script's own deed. Their worlds keep their hashes. */
+/**
+ * Up to this rules version, the effects of a scripted fault are attributed to the script's command instead of
+ * the fault. Older worlds keep that behavior so that their hashes do not change.
+ */
 const lastRulesOfDeeds = 9;
 
-/** An injected fault strikes: it begins a chain of its own, as a planned one does. */
+/** Applies an injected fault. Like a planned fault, it is the cause of the events that follow. */
 export function strikeInjected(tx: Tx, event: QueuedEvent): void {
   const { fault, faultKind, hit, target } = event as Blow;
   tx.emit('fault.struck', hit, { fault, faultKind, hit }, 'debug');
   faultSpecs[faultKind].inject(tx, hit, target);
 }
 
-/** Something breaks at once: how an instructor or a behaviour case does what a level plans. */
+/**
+ * Injects a fault immediately. Instructors and test scenarios use this in place of a level's planned faults.
+ */
 export const injectFault: CommandSpec<InjectFault> = {
   type: 'injectFault',
   schema: () => faultFields,

@@ -16,8 +16,8 @@ const hangFault: FaultSpec = {
 };
 
 /**
- * The disk dies that Windows starts from: what runs stops where it stands, and there is no next start. A new disk, and
- * Automated System Recovery or a new Windows on it (A-7, A-15), are the work of the trainee's own hands.
+ * The system disk fails, so Windows halts and cannot start again. The trainee must replace the disk and then
+ * use Automated System Recovery or reinstall Windows (A-7, A-15).
  */
 const systemDiskFault: FaultSpec = {
   hits: aComputer,
@@ -31,7 +31,10 @@ const systemDiskFault: FaultSpec = {
   healed: (world, hit) => world.entities.node[nodeId(hit)]?.systemDisk === undefined,
 };
 
-/** The web service hangs and answers no browser, while Windows and its adapters are well: load balancing does not notice (B-21, F-41). Restarting the computer mends it. */
+/**
+ * The web service stops responding while Windows and the network adapters stay healthy, so NLB does not
+ * detect the failure (B-21, F-41). A restart fixes it.
+ */
 const webHangFault: FaultSpec = {
   hits: aComputer,
   targets: 'computers',
@@ -44,7 +47,10 @@ const webHangFault: FaultSpec = {
   heal: (tx, hit) => tx.patch('node', nodeId(hit), { webHung: false }),
 };
 
-/** The Cluster service of a node ends unexpectedly; the Service Control Manager restarts it after a minute (W-25, V-51). */
+/**
+ * The Cluster service on a node terminates unexpectedly. The Service Control Manager restarts it after one
+ * minute (W-25, V-51).
+ */
 const serviceCrashFault: FaultSpec = {
   hits: aComputer,
   targets: 'computers',
@@ -52,7 +58,10 @@ const serviceCrashFault: FaultSpec = {
   healed: (world, hit) => isActive(world, hitNode(world, hit)),
 };
 
-/** The Cluster service of a node answers nobody any more; the watchdog of the driver below ends it (N-34 to N-36, F-8). */
+/**
+ * The Cluster service on a node stops responding until the cluster driver's watchdog terminates it (N-34 to
+ * N-36, F-8).
+ */
 const serviceHangFault: FaultSpec = {
   hits: aComputer,
   targets: 'computers',

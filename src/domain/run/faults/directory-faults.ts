@@ -3,7 +3,7 @@ import { members } from '../../cluster/members.ts';
 import { rows } from '../../core/tables.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
-/** DNS takes no registrations (F-23, R-58). */
+/** DNS does not accept name registrations (F-23, R-58). */
 const dnsFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['cluster'],
@@ -13,7 +13,10 @@ const dnsFault: FaultSpec = {
   healed: (world) => !world.surroundings.dnsDown,
 };
 
-/** Somebody changed the service account's password in the directory only: what runs goes on, what starts cannot log on (F-25). */
+/**
+ * The Cluster service account's password is changed only in Active Directory. Running services are unaffected
+ * but cannot log on the next time they start (F-25).
+ */
 const passwordChangedFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['cluster'],

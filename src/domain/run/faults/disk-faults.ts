@@ -2,7 +2,7 @@ import { minutes } from '#kernel';
 import { diskWithLetter } from '../../core/tables.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
-/** A shared disk dies (F-16, F-17). */
+/** A shared disk fails (F-16, F-17). */
 const diskFault: FaultSpec = {
   visitMs: minutes(30),
   hits: ['disk'],

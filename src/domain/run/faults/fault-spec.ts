@@ -3,9 +3,12 @@ import type { World } from '../../core/world.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import type { targetSets } from './target-sets.ts';
 
-/** One kind of fault: what it can hit, what it does to the hardware or the software, and when it is over. */
+/** Defines a fault kind: its valid targets, its effect, and how it is repaired. */
 export interface FaultSpec {
-  /** Kinds of target, the usual one first: levels may name each of them, behaviour cases speak of the first. */
+  /**
+   * The supported target kinds, with the default first. Levels can use any of them; test scenarios use the
+   * default.
+   */
   readonly hits: readonly [FaultTarget['kind'], ...FaultTarget['kind'][]];
   /** The targets that fault dialogs and random tests offer for this fault. */
   readonly targets: keyof typeof targetSets;
@@ -16,15 +19,19 @@ export interface FaultSpec {
   };
   /** For a resource fault, the resource type that a technician can be called for. */
   readonly resourceType?: string;
-  /** Optional fields of the target that this fault cannot do without. */
+  /** Target fields that are normally optional but that this fault requires. */
   readonly needs?: readonly 'between'[];
-  /** `hit` is the name of what it strikes: a node, a device, a port, a resource. */
+  /**
+   * Applies the fault. `hit` is the name of the resolved target, such as a node, device, port or resource.
+   */
   readonly inject: (tx: Tx, hit: string, target: FaultTarget) => void;
   /** Whether the damage is repaired. */
   readonly healed: (world: World, hit: string) => boolean;
-  /** Puts a new part in, or sets right what people elsewhere have to; absent where the trainee's own hands mend it. */
+  /** Repairs the fault, for example by replacing a part. Absent if the trainee must repair it manually. */
   readonly heal?: (tx: Tx, hit: string) => void;
-  /** How long a technician takes who was called for it, in ms; absent where nobody comes [SIM]. */
+  /**
+   * The duration of a technician's visit in ms. Absent if a technician cannot be called for this fault [SIM].
+   */
   readonly visitMs?: number;
 }
 

@@ -11,7 +11,7 @@ import { resourceFaults } from './resource-faults.ts';
 import { storeFaults } from './store-faults.ts';
 import { nameOfTarget } from './targets.ts';
 
-/** All kinds of fault. */
+/** The specs of all faults, keyed by kind. */
 export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
   ...hardwareFaults,
   ...computerFaults,
@@ -23,7 +23,10 @@ export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
   ...quorumFaults,
 };
 
-/** Name of what a fault of this kind would hit at this instant, or null when there is nothing that it can hit. */
+/**
+ * Returns the name of the object that the fault would affect now, or null if the target is unsupported or
+ * does not exist.
+ */
 export function hitOf(world: World, kind: FaultKind, target: FaultTarget): string | null {
   return faultSpecs[kind].hits.includes(target.kind) ? nameOfTarget(world, target) : null;
 }

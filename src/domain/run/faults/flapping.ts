@@ -6,21 +6,24 @@ import type { World } from '../../core/world.ts';
 import type { FaultKind, PlannedFault } from '../goal.ts';
 import { faultSpecs } from './fault-specs.ts';
 
-/** A fault that comes and goes changes over. */
+/** A queued event that switches an intermittent fault on or off. */
 interface Turn extends QueuedEvent {
   readonly type: 'TURN';
   readonly fault: FaultId;
-  /** Bad turns that have begun so far. */
+  /** The number of failure periods that have started so far. */
   readonly count: number;
 }
 
-/** A bad turn has begun: plans its end. A fault that stays has none. */
+/** Schedules the end of the current failure period. Does nothing if the fault is not intermittent. */
 export function planRest(tx: Tx, { id, flapping }: PlannedFault, count = 1): void {
   const next: Turn = { type: 'TURN', fault: id, count };
   if (flapping !== undefined) tx.schedule('faults', next, flapping.badMs);
 }
 
-/** What was broken works again for a while, or breaks again (K-51). What was mended meanwhile stays so. */
+/**
+ * Switches an intermittent fault between failing and working (K-51). A fault that has been repaired stays
+ * repaired.
+ */
 export function turn(tx: Tx, event: QueuedEvent): void {
   const { fault: id, count } = event as Turn;
   const fault = tx.get('fault', id);
@@ -48,14 +51,15 @@ const restingOn = (world: World, kind: FaultKind, name: string): readonly Planne
     ({ state, faultKind, hit }) => state === 'resting' && faultKind === kind && hit === name,
   );
 
-/** Whether there is something to mend, also where it works at this instant and will not at the next turn. */
+/** Whether the target needs repair, including an intermittent fault that is currently dormant. */
 export function isBroken(world: World, kind: FaultKind, hit: string): boolean {
   return !faultSpecs[kind].healed(world, hit) || restingOn(world, kind, hit).length > 0;
 }
 
-/** Mends it for good. */
+/** Repairs a fault permanently, even if it is intermittent. */
 export function mend(tx: Tx, kind: FaultKind, hit: string): void {
-  // Active and whole: so it is found healed like any other.
+  // Mark dormant faults as active, so that the next settle pass detects the repair as it does for any other
+  // fault.
   for (const { id } of restingOn(tx.world, kind, hit)) tx.patch('fault', id, { state: 'active' });
   faultSpecs[kind].heal?.(tx, hit);
 }

@@ -7,13 +7,16 @@ import type { Device } from '../../hardware/world.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 import { aComputer } from './targets.ts';
 
-/** The device of a server, or any other. */
+/** Resolves a node name or device name to its device. */
 function deviceHit(world: World, hit: string): Device | undefined {
   const node = nodeNamed(world, hit);
   return node === undefined ? deviceNamed(world, hit) : world.entities.device[node.device];
 }
 
-/** Somebody pulls every power cord of a server or another device (F-7): the machine dies at once and stays off until it is plugged in and switched on. */
+/**
+ * All power cords of a device are unplugged (F-7). The device stops immediately and stays off until it is
+ * reconnected and powered on.
+ */
 const powerFault: FaultSpec = {
   hits: [...aComputer, 'device'],
   targets: 'computers',
@@ -38,7 +41,7 @@ const powerFault: FaultSpec = {
   },
 };
 
-/** A plug comes out of its port (F-1, F-3). */
+/** A cable is unplugged (F-1, F-3). */
 const cableFault: FaultSpec = {
   hits: ['port'],
   targets: 'cableEnds',
@@ -56,7 +59,7 @@ const cableFault: FaultSpec = {
   healed: (world, hit) => cableAt(world, hit) !== undefined,
 };
 
-/** A port dies: the plug stays in, the link goes dark (F-3, F-4). */
+/** A port fails. The cable stays connected, but the link goes down (F-3, F-4). */
 const nicFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['port'],
@@ -66,7 +69,7 @@ const nicFault: FaultSpec = {
   healed: (world, hit) => world.entities.port[hit as `${string}/${string}`]?.broken === false,
 };
 
-/** A device dies as a whole: a switch, an array (F-5, F-18). */
+/** An entire device fails, such as a switch or storage array (F-5, F-18). */
 const switchFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['device'],

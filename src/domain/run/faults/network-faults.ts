@@ -7,7 +7,10 @@ import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
 const subnetOf = (world: World, network: string): string => networkNamed(world, network)?.subnet ?? '';
 
-/** Frames between some nodes are lost on a network although every link stays up and outside hosts answer (W-9, W-14). */
+/**
+ * A network drops traffic between groups of nodes, although all links stay up and external hosts still
+ * respond (W-9, W-14).
+ */
 const cutFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['network'],
@@ -29,7 +32,7 @@ const cutFault: FaultSpec = {
   healed: (world, hit) => !world.surroundings.cuts.some((cut) => cut.subnet === subnetOf(world, hit)),
 };
 
-/** Hosts outside of the cluster answer nobody on a network: the echo test tells nothing (W-17, W-19). */
+/** External hosts on a network stop responding, so the cluster's ping test is inconclusive (W-17, W-19). */
 const gatewayFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['network'],

@@ -4,14 +4,17 @@ import { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { FaultTarget } from '../goal.ts';
 
-/** A fault as it struck in a run. */
+/** Records when a fault occurred in a run and which target it affected. */
 export interface Strike {
   readonly fault: string;
   readonly at: SimTime;
   readonly hit: string;
 }
 
-/** What a target meant when it was hit: from then on the same computer, whoever owns what. */
+/**
+ * Replaces an owner-based target with the node that it resolved to, so that later ownership changes have no
+ * effect.
+ */
 export function sameTarget(target: FaultTarget, hit: string): FaultTarget {
   return target.kind === 'ownerOfEvs' || target.kind === 'ownerOfGroup'
     ? { kind: 'node', node: hit }
@@ -19,8 +22,8 @@ export function sameTarget(target: FaultTarget, hit: string): FaultTarget {
 }
 
 /**
- * The world with each planned fault that is still to come bound to what it hit in another run, and to the instant. Those that never
- * struck there never strike here.
+ * Returns a world in which each pending fault has the same time and target as in another run. Faults that
+ * never occurred in that run are suppressed.
  */
 export function pinFaults(world: World, strikes: readonly Strike[]): World {
   const coming = rows(world, 'fault').filter(({ state }) => state === 'waiting' || state === 'scheduled');

@@ -3,18 +3,18 @@ import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultSpecs, hitOf } from './fault-specs.ts';
 import { targetSets } from './target-sets.ts';
 
-/** A fault and what it would hit. */
+/** A fault kind paired with a target. */
 export interface FaultOnTarget {
   readonly fault: FaultKind;
   readonly target: FaultTarget;
 }
 
-/** What could fail in this world now. */
+/** Lists the faults that can be injected now, each with its target. */
 export function possibleFaults(world: World): readonly FaultOnTarget[] {
   return faultsFor(world).filter(({ fault, target }) => hitOf(world, fault, target) !== null);
 }
 
-/** Every fault of the registry on everything that it could hit here. */
+/** Pairs every fault kind with each target in its target set, without checking that the target resolves. */
 export function faultsFor(world: World): readonly FaultOnTarget[] {
   const kinds = Object.keys(faultSpecs) as FaultKind[];
   return Object.entries(targetSets).flatMap(([set, listTargets]) => {

@@ -11,7 +11,10 @@ function patchLog(tx: Tx, fields: Partial<QuorumLog>): void {
   if (log !== undefined) tx.patchCluster({ quorumLog: { ...log, ...fields } });
 }
 
-/** The quorum disk is full: the cluster runs on, changes of its database are refused, and it cannot form again. */
+/**
+ * The quorum disk is full. The cluster keeps running, but it rejects configuration changes and cannot form
+ * again (Q-50).
+ */
 const quorumFullFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['cluster'],
@@ -26,7 +29,7 @@ const quorumFullFault: FaultSpec = {
   healed: (world) => world.cluster?.quorumLog.diskFull !== true,
 };
 
-/** The log and the copies of registry keys that stand beside it. */
+/** Creates a fault that affects both the quorum log and the registry checkpoints stored with it. */
 function logFault(state: QuorumLog['state']): FaultSpec {
   const become = (tx: Tx, now: QuorumLog['state']): void => {
     patchLog(tx, { state: now });
@@ -43,7 +46,7 @@ function logFault(state: QuorumLog['state']): FaultSpec {
 
 /** The quorum log cannot be read at the next start. */
 const quorumLogCorruptFault = logFault('corrupt');
-/** The quorum log is gone at the next start. */
+/** The quorum log is missing at the next start. */
 const quorumLogMissingFault = logFault('missing');
 
 declare module './fault-kinds.ts' {

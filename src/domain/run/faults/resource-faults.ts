@@ -7,7 +7,7 @@ import type { World } from '../../core/world.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 import { aComputer } from './targets.ts';
 
-/** Only what runs can fall ill. */
+/** Applies a health problem to a resource. Has no effect unless the resource is online. */
 function fallIll(tx: Tx, name: string, ailment: Ailment): void {
   const resource = resourceNamed(tx.world, name);
   if (resource !== undefined && resourceState(tx.world, resource.id) === 'Online')
@@ -26,7 +26,9 @@ function ailing(kind: Ailment['kind']): Pick<FaultSpec, 'hits' | 'targets' | 'he
   };
 }
 
-/** The process runs, its health is bad; which poll sees it is said (R-34, R-38). */
+/**
+ * The process keeps running but is unhealthy. `seenBy` selects the health check that detects it (R-34, R-38).
+ */
 const sickFault: FaultSpec = {
   ...ailing('sick'),
   inject: (tx, hit, target) =>
@@ -36,19 +38,19 @@ const sickFault: FaultSpec = {
     }),
 };
 
-/** The process behind a resource ends (F-9, E-45). */
+/** The resource's process terminates (F-9, E-45). */
 const crashFault: FaultSpec = {
   ...ailing('crashed'),
   inject: (tx, hit) => fallIll(tx, hit, { kind: 'crashed' }),
 };
 
-/** The process answers nothing (F-10, E-42). */
+/** The resource's process stops responding (F-10, E-42). */
 const hangsFault: FaultSpec = {
   ...ailing('hung'),
   inject: (tx, hit) => fallIll(tx, hit, { kind: 'hung', since: tx.world.now }),
 };
 
-/** What the shared Resource Monitor of a node runs (R-54, R-44). */
+/** Lists the active resources in a node's shared Resource Monitor (R-54, R-44). */
 function sharedResources(world: World, node: string): readonly Resource[] {
   const id = nodeNamed(world, node)?.id;
   return rows(world, 'resource').filter(
@@ -60,7 +62,7 @@ function sharedResources(world: World, node: string): readonly Resource[] {
   );
 }
 
-/** The Resource Monitor of a node ends; its resources fail and are restarted (R-54, F-33). */
+/** A node's Resource Monitor crashes. Its resources fail and are restarted (R-54, F-33). */
 const monitorCrashFault: FaultSpec = {
   hits: aComputer,
   targets: 'computers',

@@ -11,7 +11,10 @@ function namesOf(world: World, evs: ExchangeVirtualServer): { evs: string; node:
   return { evs: evs.name, node: owner === undefined ? '' : (world.entities.node[owner]?.name ?? '') };
 }
 
-/** A log drive is full: the databases of its storage group go offline, the store stays online, nothing fails over (F-19). */
+/**
+ * A log drive fills up, which takes its storage group's databases offline. The Information Store resource
+ * stays online, so no failover occurs (F-19).
+ */
 const logDriveFullFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['evs'],
@@ -36,7 +39,7 @@ const logDriveFullFault: FaultSpec = {
   healed: (world, hit) => evsNamed(world, hit)?.storageGroups.every(({ halted }) => halted !== true) === true,
 };
 
-/** Logs were never committed to the databases: the store's next start replays them (E-49). */
+/** The store has uncommitted transaction logs, which it must replay the next time it starts (E-49). */
 const replayFault: FaultSpec = {
   hits: ['evs'],
   targets: 'virtualServers',

@@ -14,10 +14,10 @@ import type { World } from '../../core/world.ts';
 import { servingEvss } from '../../exchange/service.ts';
 import type { FaultTarget } from '../goal.ts';
 
-/** The computer that a fault has hit. */
+/** Returns the node ID for a resolved target name. */
 export const hitNode = (world: World, hit: string): NodeId => nodeNamed(world, hit)?.id ?? nodeId(hit);
 
-/** The targets of a fault that hits a computer: by its name, or by what it owns at that instant. */
+/** The target kinds that identify a computer, either by name or as the current owner of an EVS or group. */
 export const aComputer = ['node', 'ownerOfEvs', 'ownerOfGroup'] as const;
 
 type TargetKind = FaultTarget['kind'];
@@ -31,7 +31,10 @@ function ownerOfFirstEvs(world: World): Named {
   return evs === undefined ? null : ownerOf(world, world.entities.group[evs.group]);
 }
 
-/** How the thing is found that a target means. A node goes by the name that the level gave it, whatever it is called by now. */
+/**
+ * The resolver for each target kind. A node can be identified by its original name in the level, even after
+ * it is renamed.
+ */
 const found: {
   readonly [K in TargetKind]: (world: World, target: Extract<FaultTarget, { kind: K }>) => Named;
 } = {
@@ -47,7 +50,7 @@ const found: {
   cluster: (world) => world.cluster,
 };
 
-/** Name of what a target means at this instant, or null when there is no such thing. */
+/** Returns the name of the object that a target currently refers to, or null if there is none. */
 export function nameOfTarget(world: World, target: FaultTarget): string | null {
   return found[target.kind](world, target as never)?.name ?? null;
 }

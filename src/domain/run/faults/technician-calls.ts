@@ -4,7 +4,10 @@ import type { World } from '../../core/world.ts';
 import { faultSpecs } from './fault-specs.ts';
 import { type FaultOnTarget, possibleFaults } from './possible-faults.ts';
 
-/** What a technician can be called for here, whether it is broken or not. Nobody comes before there is a cluster. */
+/**
+ * Lists every fault and target that can be reported to a technician, whether or not the fault is present. The
+ * list is empty until a cluster exists.
+ */
 export function technicianCalls(world: World): readonly FaultOnTarget[] {
   if (members(world).length === 0) return [];
   const types = new Map<string, string>(rows(world, 'resource').map((row) => [row.name, row.resourceType]));

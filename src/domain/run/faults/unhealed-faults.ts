@@ -4,8 +4,9 @@ import type { PlannedFault } from '../goal.ts';
 import { faultSpecs } from './fault-specs.ts';
 
 /**
- * The planned faults whose harm is still there. A fault that only takes hold after its instant (a server that begins to hang) counts as
- * over at once; unless a repair was told of, what counts is how things are now.
+ * Lists the planned faults that are still in effect. A fault with a delayed effect, such as a server hang, is
+ * marked `healed` as soon as it is injected. Its current state is therefore checked again unless a repair
+ * event was logged.
  */
 export function unhealedFaults(world: World): readonly PlannedFault[] {
   const repaired = new Set<string>();

@@ -5,19 +5,19 @@ import type { DiskId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
 import { servingEvss } from '../../exchange/service.ts';
 
-/** Groups of the Exchange virtual servers that people have their mail on. */
+/** Lists the cluster groups of the EVSs that have entered service and have users. */
 export function guardedGroups(world: World): readonly Group[] {
   return servingEvss(world)
     .filter(({ users }) => users > 0)
     .flatMap(({ group }) => world.entities.group[group] ?? []);
 }
 
-/** What must run for the mail. */
+/** Lists all resources in the critical groups. */
 export function guardedResources(world: World): readonly Resource[] {
   return guardedGroups(world).flatMap((group) => resourcesOf(world, group));
 }
 
-/** The disks of the mail and the quorum's. */
+/** Lists the disks in the critical groups, and the quorum disk. */
 export function guardedDisks(world: World): readonly DiskId[] {
   const quorum = quorumResource(world);
   const all = [...guardedResources(world), ...(quorum === undefined ? [] : [quorum])];

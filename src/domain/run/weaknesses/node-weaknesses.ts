@@ -14,13 +14,13 @@ const named = (world: World, isSo: (node: ComputerNode) => boolean): readonly st
     .filter(isSo)
     .map(({ name }) => name);
 
-/** It takes no group (N-9, P-20). */
+/** The node is paused, so groups cannot fail over to it (N-9, P-20). */
 export const nodePaused: WeaknessSpec = {
   standing: (world) => named(world, ({ id }) => nodeState(world, id) === 'Paused'),
   remedy: (_world, node) => [{ type: 'resumeNode', node }],
 };
 
-/** Power is there, and nobody has pressed the button. */
+/** The node is connected to power but is turned off. */
 export const nodeOff: WeaknessSpec = {
   standing: (world) => named(world, ({ device }) => !isDeviceOn(world, device) && hasPower(world, device)),
   remedy: (world, node) => {
@@ -29,14 +29,14 @@ export const nodeOff: WeaknessSpec = {
   },
 };
 
-/** Windows runs, its Cluster service does not (N-14). */
+/** Windows is running on the node, but the Cluster service is stopped (N-14). */
 export const serviceStopped: WeaknessSpec = {
   standing: (world) =>
     named(world, ({ id }) => isRunning(world, id) && chartPath(world, `clussvc:${id}`) === 'stopped'),
   remedy: (_world, node) => [{ type: 'startClusterService', node }],
 };
 
-/** Without Exchange it cannot run an Exchange virtual server (E-66). */
+/** Exchange is not installed on the node, so it cannot host an EVS (E-66). */
 export const exchangeMissing: WeaknessSpec = {
   standing: (world) => {
     const without = named(world, ({ exchange }) => exchange === null);

@@ -17,7 +17,7 @@ const groupsThat = (world: World, are: (group: Group) => boolean): readonly stri
     .filter(are)
     .map(({ name }) => name);
 
-/** A node that may not own one resource takes none of the group (R-52, P-20). */
+/** A node is not a possible owner of a resource, so the whole group cannot fail over to it (R-52, P-20). */
 export const ownerExcluded: WeaknessSpec = {
   standing: (world) =>
     resourcesThat(world, ({ possibleOwners }) =>
@@ -28,7 +28,7 @@ export const ownerExcluded: WeaknessSpec = {
   ],
 };
 
-/** POP3 or IMAP4 cannot come online on this node (E-23). */
+/** The POP3 or IMAP4 service is disabled, so its resource cannot come online on the node (E-23). */
 export const protocolDisabled: WeaknessSpec = {
   standing: (world) => {
     const types = guardedResources(world).map(({ resourceType }) => resourceType);
@@ -44,7 +44,7 @@ export const protocolDisabled: WeaknessSpec = {
 
 const carriesHeartbeats = ({ role }: ClusterNetwork): boolean => role === 'internal' || role === 'all';
 
-/** The nodes hear each other on one network although there is another (W-41). */
+/** Only one network carries heartbeats, although another is available (W-41). */
 export const heartbeatsOff: WeaknessSpec = {
   standing: (world) => {
     const networks = rows(world, 'network');
@@ -54,7 +54,7 @@ export const heartbeatsOff: WeaknessSpec = {
   remedy: (_world, network) => [{ type: 'setNetworkProperties', network, role: 'all' }],
 };
 
-/** It stays down after its first failure. */
+/** The resource is set not to restart, so it stays down after its first failure. */
 export const restartOff: WeaknessSpec = {
   standing: (world) => resourcesThat(world, ({ restartAction }) => restartAction === 'doNotRestart'),
   remedy: (_world, resource) => [
@@ -62,13 +62,15 @@ export const restartOff: WeaknessSpec = {
   ],
 };
 
-/** It is restarted on its node and, when that does not help, takes the group nowhere. */
+/**
+ * "Affect the group" is cleared, so the resource is restarted locally but never triggers a failover (R-48).
+ */
 export const groupUnaffected: WeaknessSpec = {
   standing: (world) => resourcesThat(world, ({ restartAction }) => restartAction === 'restart'),
   remedy: restartOff.remedy,
 };
 
-/** The group does not move to another node by itself (P-1). */
+/** The failover threshold is 0, so the group does not fail over automatically (P-1). */
 export const failoverOff: WeaknessSpec = {
   standing: (world) => groupsThat(world, ({ failoverThreshold }) => failoverThreshold === 0),
   remedy: (_world, group) => [
@@ -76,7 +78,10 @@ export const failoverOff: WeaknessSpec = {
   ],
 };
 
-/** As soon as the preferred owner is back the group goes there, a second outage in the middle of the day (P-3). */
+/**
+ * The group fails back as soon as its preferred owner returns, which can cause a second outage during
+ * business hours (P-3).
+ */
 export const failbackAtOnce: WeaknessSpec = {
   standing: (world) => groupsThat(world, ({ failback }) => failback.kind === 'immediate'),
   remedy: (_world, group) => [{ type: 'setGroupProperties', group, failback: newGroupPolicy.failback }],

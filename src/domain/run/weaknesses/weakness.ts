@@ -11,7 +11,10 @@ import type { DisconnectCable } from '../../hardware/commands/disconnect-cable.t
 import type { InstallWindowsComponents } from '../../windows/commands/install-windows-components.ts';
 import type { PressPowerButton } from '../../windows/commands/press-power-button.ts';
 
-/** Kinds of weakness: nobody feels them until the next failure. `docs/weaknesses.md` says what each of them is. */
+/**
+ * The kinds of weakness. A weakness does not affect users until the next failure. Each kind is defined in a
+ * `*-weaknesses.ts` module.
+ */
 export type WeaknessId =
   | 'nodePaused'
   | 'nodeOff'
@@ -27,7 +30,7 @@ export type WeaknessId =
   | 'failoverOff'
   | 'failbackAtOnce';
 
-/** Commands that mend weaknesses. */
+/** A command that can fix a weakness. */
 export type Remedy =
   | ConnectCable
   | DisconnectCable
@@ -41,10 +44,13 @@ export type Remedy =
   | SetServiceStartType
   | StartClusterService;
 
-/** One kind of weakness: where it stands, and what an administrator would do about it. */
+/** Defines how to detect and fix one kind of weakness. */
 export interface WeaknessSpec {
-  /** Names of the nodes, devices, networks, groups or resources that have it. */
+  /** Returns the names of the nodes, devices, networks, groups or resources that have this weakness. */
   readonly standing: (world: World) => readonly string[];
-  /** The commands in their order; what takes time is asked for again until the weakness is gone. Empty: nothing at hand mends it. */
+  /**
+   * Returns the commands that fix the weakness, in order, or an empty list if no fix is available. For a fix
+   * that takes time, call this again until the weakness is resolved.
+   */
   readonly remedy: (world: World, subject: string) => readonly Remedy[];
 }

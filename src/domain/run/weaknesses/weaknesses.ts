@@ -13,7 +13,6 @@ import {
 import type { Remedy, WeaknessId, WeaknessSpec } from './weakness.ts';
 import { singleFeed, singlePath } from './wiring-weaknesses.ts';
 
-/** All kinds of weakness. */
 const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   nodePaused,
   nodeOff,
@@ -30,17 +29,20 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   failbackAtOnce,
 };
 
-/** Ids of all kinds, in the order in which they are told. */
+/** All weakness IDs, in display order. */
 export const weaknessIds = Object.keys(specs) as readonly WeaknessId[];
 
-/** One thing that stands weak in the room. */
+/** A weakness found on a specific object. */
 export interface Weakness {
   readonly weakness: WeaknessId;
-  /** Name of the node, device, network, group or resource that has it. */
+  /** The name of the affected node, device, network, group or resource. */
   readonly subject: string;
 }
 
-/** What stands weak now, so that the next failure would cost more than it need. Nothing does before the first user has mail. */
+/**
+ * Lists the current weaknesses that would make the next failure worse. The list is empty until an EVS with
+ * users enters service.
+ */
 export function weaknesses(world: World): readonly Weakness[] {
   if (!servingEvss(world).some(({ users }) => users > 0)) return [];
   return weaknessIds.flatMap((weakness) =>
@@ -48,12 +50,12 @@ export function weaknesses(world: World): readonly Weakness[] {
   );
 }
 
-/** Whether it still does. */
+/** Whether the weakness still exists. */
 export function standsWeak(world: World, { weakness, subject }: Weakness): boolean {
   return specs[weakness].standing(world).includes(subject);
 }
 
-/** What an administrator would do about it now; empty when nothing at hand mends it. */
+/** Returns the commands that would fix the weakness now, or an empty list if no fix is available. */
 export function remedyOf(world: World, { weakness, subject }: Weakness): readonly Remedy[] {
   return specs[weakness].remedy(world, subject);
 }

@@ -15,14 +15,17 @@ const suppliesOf = (world: World, id: DeviceId): readonly PortId[] => {
   return ports.filter(({ portKind }) => portKind === 'inlet').map((port) => port.id);
 };
 
-/** The room as it would be with one cable more. */
+/** Returns a copy of the world with one additional cable. */
 function withCable(world: World, cableKind: CableKind, from: PortId, to: PortId): World {
   const id: CableId = 'cable:planned';
   const cable = { ...world.entities.cable, [id]: { id, cableKind, from, to } };
   return { ...world, entities: { ...world.entities, cable } };
 }
 
-/** The first cable out of one of the sockets that brings what is wanted; a plug that brings nothing is pulled for it. */
+/**
+ * Returns the commands for the first connection from one of the given ports that satisfies `helps`. Tries
+ * free ports before it moves an existing cable.
+ */
 function cableThat(
   world: World,
   sockets: readonly PortId[],
@@ -50,7 +53,7 @@ function withoutPlug(world: World, port: PortId): World {
   return { ...world, entities: { ...world.entities, cable } };
 }
 
-/** A node or an array with two supplies lives on one feed, or on none (L-65, F-28). */
+/** A node or array has two power supplies but is connected to fewer than two power feeds (L-65, F-28). */
 export const singleFeed: WeaknessSpec = {
   standing: (world) => {
     const arrays = guardedDisks(world).flatMap((disk) => world.entities.disk[disk]?.array ?? []);
@@ -67,7 +70,10 @@ export const singleFeed: WeaknessSpec = {
   },
 };
 
-/** Ways that a node has to its cluster's disks: the fewest of all of them, beside those it could have. */
+/**
+ * Returns the actual and possible path counts for the first critical disk to which the node is missing a
+ * path, or `[0, 0]` if there is no such disk.
+ */
 function ways(world: World, { id, device }: ComputerNode): readonly [number, number] {
   const counts = guardedDisks(world).map((disk) => {
     const array = world.entities.disk[disk]?.array ?? 'dev:';
@@ -77,7 +83,10 @@ function ways(world: World, { id, device }: ComputerNode): readonly [number, num
   return counts.find(([count, possible]) => count < possible) ?? [0, 0];
 }
 
-/** A node that may have to take a disk has one way left to it, or none, although server and array have sockets for two (L-64, F-14, F-15). */
+/**
+ * A node has fewer paths to a critical disk than the server and array ports allow, counting up to two (L-64,
+ * F-14, F-15).
+ */
 export const singlePath: WeaknessSpec = {
   standing: (world) =>
     members(world)
