@@ -75,7 +75,8 @@ const tests: { readonly [K in PredicateKind]: Test<K> } = {
   },
   evsRemoved: (world, { evs }) => world.cluster !== null && evsNamed(world, evs) === undefined, // E-69, E-70
   exchangeRemoved: (world, { node }) => nodeNamed(world, node)?.exchange === null, // E-71
-  nodeEvicted: (world, { node }) => world.cluster !== null && nodeNamed(world, node)?.clusterMember === false, // N-28
+  // N-28
+  nodeEvicted: (world, { node }) => world.cluster !== null && nodeNamed(world, node)?.clusterMember === false,
   nodesBackedUp: (world, { nodes }) => members(world).filter(hasRecoverySet).length >= nodes,
   faultSurvived: (world, { fault }) => {
     const row = rows(world, 'fault').find((planned) => planned.id === `fault:${fault}`);

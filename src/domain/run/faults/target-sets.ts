@@ -16,7 +16,9 @@ const connectedPorts: TargetSet = (world) =>
     .filter(({ id }) => rows(world, 'cable').some(({ from, to }) => from === id || to === id))
     .map(({ id }) => ({ kind: 'port', port: id }));
 
-/** The target sets that a fault spec can name. Faults are listed in this order, which seeded tests depend on. */
+/**
+ * The target sets that a fault spec can name. Faults are listed in this order, which seeded tests depend on.
+ */
 export const targetSets = {
   computers,
   connectedPorts,
