@@ -1,9 +1,11 @@
-// Who may import whom: the table of the design, as data. The rules below it are generated from this table, and
-// `test/arch/boundaries.test.ts` plants a violation of each and demands that it is caught.
+// The allowed dependencies between folders. The rules below are generated from this table.
+// `test/arch/boundaries.test.ts` checks that a deliberate violation of each rule is detected.
 
 /**
- * `imports`: folders whose doors may be imported for values and types. `types`: doors that may be imported for types
- * only. `npm`: packages at run time. `node`: whether Node's own modules may be imported.
+ * `imports`: folders whose entry points can be imported for values and types.
+ * `types`: folders whose entry points can be imported for types only.
+ * `npm`: packages that can be imported at run time.
+ * `node`: whether Node's built-in modules can be imported.
  */
 export const FOLDERS = {
   kernel: { imports: [], types: [], npm: ['xstate'] },
@@ -111,16 +113,19 @@ export const FOLDERS = {
   },
 };
 
-/** Doors beside that of a folder: what views may ask of the engine, and texts for programs without a bundler, the process of the judge. */
-const SIDE_DOORS = {
+/**
+ * Entry points other than `index.ts`: engine selectors for views, English text for programs that run without
+ * a bundler, and the verifier process.
+ */
+const EXTRA_ENTRY_POINTS = {
   'domain/selectors': 'src/domain/selectors.ts',
   'i18n/english': 'src/i18n/english.ts',
   'server/judge': 'src/server/judge/judge-worker.ts',
 };
 
 /**
- * The subjects of the engine, from the lowest up: each may import itself and those before it. What still imports upwards is
- * listed in `test/arch/upward-imports.json`.
+ * The folders of `src/domain`, lowest layer first. A folder can import only itself and earlier folders. The
+ * remaining exceptions are listed in `test/arch/upward-imports.json`.
  */
 export const SUBJECTS = [
   'core',
@@ -171,59 +176,70 @@ export const APP_LAYERS = [
   'lms',
 ];
 
-/** The file through which others import a folder. */
-const doorFile = (folder) => SIDE_DOORS[folder] ?? `src/${folder}/index.ts`;
+const entryPointFile = (folder) => EXTRA_ENTRY_POINTS[folder] ?? `src/${folder}/index.ts`;
 
-/** The files that may be imported from outside of their folder. */
-const DOORS = [...Object.keys(FOLDERS), ...Object.keys(SIDE_DOORS)].map(doorFile);
+/** The only files that can be imported from outside their folder. */
+const ENTRY_POINTS = [...Object.keys(FOLDERS), ...Object.keys(EXTRA_ENTRY_POINTS)].map(entryPointFile);
 
-const escaped = (text) => text.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&');
-const inside = (folder) => `^src/${escaped(folder)}/`;
-const door = (folder) => `^${escaped(doorFile(folder))}$`;
-const packagePath = (name) => `(^|/)node_modules/${escaped(name)}/`;
-const isNpm = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
+const escapeRegExp = (text) => text.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&');
+const inside = (folder) => `^src/${escapeRegExp(folder)}/`;
+const entryPoint = (folder) => `^${escapeRegExp(entryPointFile(folder))}$`;
+const packagePath = (name) => `(^|/)node_modules/${escapeRegExp(name)}/`;
+const NPM_DEPENDENCY_TYPES = [
+  'npm',
+  'npm-dev',
+  'npm-optional',
+  'npm-peer',
+  'npm-bundled',
+  'npm-no-pkg',
+  'npm-unknown',
+];
 
 const error = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
 
 const folderRules = Object.entries(FOLDERS).flatMap(([folder, { imports, types, npm, node }]) => [
   error(
     `folders-of-${folder}`,
-    `${folder} may import ${[...imports, ...types].join(', ') || 'no other folder'}.`,
+    `Folders that ${folder} can import: ${[...imports, ...types].join(', ') || 'none'}.`,
     { path: inside(folder) },
-    { path: '^src/', pathNot: [inside(folder), ...[...imports, ...types].map(door)] },
+    { path: '^src/', pathNot: [inside(folder), ...[...imports, ...types].map(entryPoint)] },
   ),
   ...types.map((target) =>
     error(
       `types-only-of-${target}-in-${folder}`,
-      `${folder} may import types of ${target} and nothing that runs.`,
+      `${folder} can import only types from ${target}.`,
       { path: inside(folder) },
-      { path: door(target), dependencyTypesNot: ['type-only'] },
+      { path: entryPoint(target), dependencyTypesNot: ['type-only'] },
     ),
   ),
   error(
     `packages-of-${folder}`,
-    `${folder} may import ${npm.join(', ') || 'no package'}.`,
+    `Packages that ${folder} can import: ${npm.join(', ') || 'none'}.`,
     { path: inside(folder) },
-    { dependencyTypes: isNpm, dependencyTypesNot: ['type-only'], pathNot: npm.map(packagePath) },
+    {
+      dependencyTypes: NPM_DEPENDENCY_TYPES,
+      dependencyTypesNot: ['type-only'],
+      pathNot: npm.map(packagePath),
+    },
   ),
   ...(node === true
     ? []
     : [
         error(
           `no-node-in-${folder}`,
-          'Only the command line knows of Node.',
+          'Only cli and server can import built-in Node modules.',
           { path: inside(folder) },
           { dependencyTypes: ['core'] },
         ),
       ]),
 ]);
 
-const subjectRules = SUBJECTS.slice(0, -1).map((subject, index) =>
+const domainRules = SUBJECTS.slice(0, -1).map((subject, index) =>
   error(
     `subjects-above-${subject}`,
     subject === 'core'
-      ? 'The world is made of the tables of all subjects: core knows their types, and nothing of theirs that runs.'
-      : `Below ${subject} are ${SUBJECTS.slice(0, index).join(', ')}; it knows of nothing else in the engine.`,
+      ? 'domain/core can import only types from other domain folders, which it needs to define World.'
+      : `domain/${subject} can import only lower layers: ${SUBJECTS.slice(0, index).join(', ')}.`,
     { path: inside(`domain/${subject}`) },
     {
       path: SUBJECTS.slice(index + 1).map((higher) => inside(`domain/${higher}`)),
@@ -251,68 +267,71 @@ const appRules = [
 const generalRules = [
   error(
     'xstate-in-kernel-host-only',
-    'One adapter knows how machines are run.',
+    'In the kernel, only the statechart adapter can import XState.',
     { path: inside('kernel'), pathNot: '^src/kernel/statechart-[a-z]+\\.ts$' },
     { path: packagePath('xstate') },
   ),
   error(
     'phaser-in-scene-only',
-    'Phaser is heavy, needs a browser, and is loaded lazily with the scene.',
+    'Only rack/scene can import Phaser, which is large, requires a browser and is loaded lazily.',
     { path: '^src/', pathNot: inside('rack/scene') },
     { path: packagePath('phaser') },
   ),
   error(
     'through-the-door',
-    'Outside of a folder import only its index.ts.',
+    'Import other folders only through their index.ts.',
     { path: '^src/([^/]+)/' },
-    { path: '^src/', pathNot: ['^src/$1/', ...DOORS.map((path) => `^${escaped(path)}$`)] },
+    { path: '^src/', pathNot: ['^src/$1/', ...ENTRY_POINTS.map((path) => `^${escapeRegExp(path)}$`)] },
   ),
   error(
     'through-the-door-of-the-other-half',
-    'The two halves of the rack are folders of their own.',
+    'Imports between rack/model and rack/scene must go through index.ts.',
     { path: '^src/rack/([^/]+)/' },
-    { path: '^src/rack/', pathNot: ['^src/rack/$1/', ...DOORS.map((path) => `^${escaped(path)}$`)] },
+    {
+      path: '^src/rack/',
+      pathNot: ['^src/rack/$1/', ...ENTRY_POINTS.map((path) => `^${escapeRegExp(path)}$`)],
+    },
   ),
   ...Object.keys(FOLDERS).map((folder) =>
     error(
       `own-door-of-${folder}`,
-      'Inside a folder its own index.ts is a cycle waiting to happen.',
-      { path: inside(folder), pathNot: door(folder) },
-      { path: [door(folder), ...(folder === 'domain' ? [door('domain/selectors')] : [])] },
+      'A folder cannot import its own index.ts, because that risks a circular dependency.',
+      { path: inside(folder), pathNot: entryPoint(folder) },
+      { path: [entryPoint(folder), ...(folder === 'domain' ? [entryPoint('domain/selectors')] : [])] },
     ),
   ),
   error(
     'no-product-to-tools',
-    'The product knows nothing of its tests and scripts.',
+    'Product code cannot import tests or scripts.',
     { path: '^src/' },
     { path: '^(test|scripts)/' },
   ),
   error(
     'no-circular',
-    'Files that import each other, be it for a type, can only be read and moved together.',
+    'Circular imports, including type-only imports, make files hard to read and move separately.',
     {},
     { circular: true },
   ),
   error(
     'no-orphans',
-    'A module that nothing imports and that imports nothing is not part of the product; the build itself imports lazy-import.',
+    'This module is unused. Import it or delete it. lazy-import is exempt because the build injects it.',
     { path: '^src/', orphan: true, pathNot: ['\\.d\\.ts$', '^src/app/lazy-import\\.ts$'] },
     {},
   ),
   error(
     'not-to-unresolvable',
-    'What cannot be resolved cannot be checked.',
+    'This import cannot be resolved, so it cannot be checked.',
     { path: '^src/' },
     { couldNotResolve: true, pathNot: '^virtual:(?:items|levels|level-files|rooms|texts)$' },
   ),
 ];
 
 export default {
-  forbidden: [...folderRules, ...subjectRules, ...appRules, ...generalRules],
+  forbidden: [...folderRules, ...domainRules, ...appRules, ...generalRules],
   options: {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '\\.(css|svg|png|json)(\\?|$)' },
-    // Types are dependencies too, and have to be told from values.
+    // Include type-only imports, and distinguish them from value imports.
     tsPreCompilationDeps: true,
     enhancedResolveOptions: {
       conditionNames: ['import', 'module', 'browser', 'default', 'types'],

@@ -12,11 +12,13 @@ import { phaserSlim } from './scripts/vite/phaser-slim.ts';
 import { strictPolicy } from './scripts/vite/strict-policy.ts';
 import { textsPlugin } from './scripts/vite/texts-plugin.ts';
 
-/** The app without `main.tsx`, which waits at its top level: whatever shared its chunk would wait for it, and it for them. */
+/**
+ * The app shell. Excludes `main.tsx`, whose top-level await would deadlock with other modules in its chunk.
+ */
 const SHELL =
   /rolldown.runtime|node_modules[\\/](?:react|react-dom|scheduler|i18next|react-i18next)[\\/]|src[\\/]app[\\/](?:app|services[\\/]services|lazy-import|play[\\/]hurry|rack-room[\\/]scene-code)\.tsx?$/;
 
-/** What only the screens of the servers tell of: their logs and their load. */
+/** Code for logs and load figures, which only the server screens need. */
 const RECORDS = /src[\\/](?:domain[\\/]records|content[\\/](?:windows-event|cluster-log)[^\\/]*\.ts)/;
 
 const ROOM =
@@ -26,8 +28,8 @@ const root = fileURLToPath(new URL('.', import.meta.url));
 const licenses = licenseNotices();
 
 export default defineConfig({
-  // Relative, so that a web server can have the built game in any folder. Opened as a file it does not run, and says so:
-  // browsers load modules over http only.
+  // A relative base lets a web server host the game in any folder. Browsers do not load modules from file
+  // URLs, so opening the page as a file shows an explanation instead.
   base: './',
   plugins: [
     phaserSlim(),
@@ -44,7 +46,7 @@ export default defineConfig({
   ],
   worker: { plugins: () => [licenses.collect()] },
   server: { host: '127.0.0.1' },
-  // The strictest policy that the game keeps to, so that every browser test finds what would break it.
+  // Use the strictest supported policy, so that browser tests catch any violation.
   preview: {
     host: '127.0.0.1',
     port: 5173,
@@ -52,18 +54,19 @@ export default defineConfig({
   },
   build: {
     target: 'es2023',
-    // Small files would else become `data:` addresses, which strict servers forbid.
+    // Do not inline small files as `data:` URLs, which a strict Content Security Policy blocks.
     assetsInlineLimit: 0,
-    // What a screen weighs is limited by `npm run bench size`, which counts all that it fetches and not one chunk.
+    // `npm run bench size` enforces size limits on each screen's total download instead of on individual
+    // chunks.
     chunkSizeWarningLimit: 1500,
     rolldownOptions: {
-      // The second is the first script of a package for learning platforms; the page itself never asks for it.
+      // `join-lms` is the first script in a SCORM package. The regular page never loads it.
       input: { index: `${root}index.html`, 'join-lms': `${root}src/app/lms/join-lms.ts` },
       output: {
         codeSplitting: {
           groups: [
-            // What a screen needs all of anyway comes in one file: else each piece that two screens share is a request,
-            // and a browser takes only six at a time from one server.
+            // Group modules that always load together. Otherwise, each shared module becomes a separate
+            // request, and browsers allow only six concurrent requests per server.
             { name: 'shell', test: SHELL, priority: 20 },
             {
               name: 'drawings',

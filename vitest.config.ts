@@ -14,11 +14,11 @@ const SLOW_TESTS = ['test/**/*.slow.test.{ts,tsx}'];
 const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
 /** The only browser test in `npm test`. */
 const SMOKE_TESTS = ['test/e2e/first-five-minutes.test.ts'];
-/** A look at every screen. */
+/** Tests that visit every screen. */
 const SCREEN_TESTS = ['test/e2e/screens-*.test.ts'];
-/** What counts frames and compares pictures has the machine to itself. */
+/** These tests count frames and compare screenshots, so nothing else can run at the same time. */
 const CANVAS_TESTS = ['test/e2e/rack-*.test.ts'];
-/** A short way through each part of the game, for `npm run test:quick`. */
+/** One short test for each part of the game, used by `npm run test:quick`. */
 const MAIN_TESTS = [
   'classroom',
   'command-prompt',
@@ -44,7 +44,7 @@ const SOAK_SIZES = {
   POSTGRES_RESTARTS: '20',
   RANDOM_SEQUENCES: '100000',
 };
-/** The tests that read those variables. */
+/** The tests that read the `SOAK_SIZES` variables. */
 const SOAK_TESTS = [
   'test/{properties,server}/**/*.slow.test.ts',
   'test/levels/prove-levels.slow.test.ts',
@@ -52,10 +52,10 @@ const SOAK_TESTS = [
 ];
 const SOAK_BROWSER_TESTS = ['test/e2e/classroom.test.ts'];
 
-/** Groups run one after the other, so that the browser has the machine to itself. */
+/** Groups run sequentially, so that browser tests do not compete with other tests for CPU time. */
 const GROUP = { node: 0, browser: 1, canvas: 2 };
 
-/** Tests without a browser. */
+/** Defines a project whose tests do not need a browser. */
 function inNode(name: string, include: readonly string[], without: readonly string[] = []) {
   return {
     name,
@@ -71,7 +71,7 @@ function inNode(name: string, include: readonly string[], without: readonly stri
   };
 }
 
-/** Tests of the built game in Chromium. */
+/** Defines a project that tests the built game in Chromium. */
 function inBrowser(name: string, include: readonly string[], without: readonly string[] = []) {
   return {
     name,
@@ -88,14 +88,14 @@ function inBrowser(name: string, include: readonly string[], without: readonly s
   };
 }
 
-/** `npm test`. It never retries a test. */
+/** The projects for `npm test`, which never retries a test. */
 const FAST_TIER = [
   inNode('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...ARCH_TESTS, ...SLOW_TESTS]),
   { ...inNode('arch', ARCH_TESTS, SLOW_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
   { ...inBrowser('smoke', SMOKE_TESTS), retry: 0 },
 ];
 
-/** `npm run test:slow`. */
+/** The projects for `npm run test:slow`. */
 const SLOW_TIER = [
   { ...inNode('slow', SLOW_TESTS, BROWSER_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
   { ...inBrowser('screens', SCREEN_TESTS), testTimeout: 900_000 },
@@ -109,7 +109,7 @@ const SLOW_TIER = [
   },
 ];
 
-/** `npm run test:soak`. */
+/** The projects for `npm run test:soak`. */
 const SOAK = [inNode('soak', SOAK_TESTS), inBrowser('soak-browser', SOAK_BROWSER_TESTS)].map((project) => ({
   ...project,
   env: Object.fromEntries(Object.entries(SOAK_SIZES).filter(([name]) => !process.env[name])),
@@ -122,7 +122,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     reporters: ['default', new SkipsAndRetriesReporter(), new ClosingLineReporter()],
     sequence: { sequencer: LongestFirst },
-    // What several files import is read once a worker. No test may leave anything behind in a module.
+    // Shared modules are loaded once per worker, so tests must not leave module-level state behind.
     isolate: false,
     projects: (mode === 'soak' ? SOAK : [...FAST_TIER, ...SLOW_TIER]).map((test) => ({
       extends: true,

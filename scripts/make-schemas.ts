@@ -3,7 +3,10 @@ import { fileURLToPath } from 'node:url';
 import { levelJsonSchema } from '#levels';
 import { scenarioJsonSchema } from '#scenarios';
 
-/** Writes the JSON Schemas by which editors check and complete levels and behaviour cases. Tests compare them with the schemas. */
+/**
+ * Generates the JSON Schemas that editors use to validate and autocomplete levels and test scenarios. Tests
+ * check that the generated files are up to date.
+ */
 const schemas = { level: levelJsonSchema(), scenario: scenarioJsonSchema() };
 for (const [name, schema] of Object.entries(schemas)) {
   const file = fileURLToPath(new URL(`../public/${name}.schema.json`, import.meta.url));

@@ -1,11 +1,11 @@
 /*
- * Builds what the package consists of when one is made: by `npm pack`, and by whoever installs from a git address. npm also
- * runs this after an install in the checkout itself, where nothing is to be built.
+ * Builds the package during `npm pack` or an install from a Git URL. npm also runs this script after a plain
+ * install in the checkout, where no build is needed.
  */
 import { execSync } from 'node:child_process';
 
 const { INIT_CWD, npm_command: command } = process.env;
 if (command === 'pack' || INIT_CWD !== process.cwd())
-  // What npm itself writes, such as the name of the package, stays alone on the standard output.
+  // Send build output to stderr, so that stdout contains only npm's output, such as the package file name.
   for (const script of ['build', 'build:program'])
     execSync(`npm run --silent ${script} -- --logLevel warn`, { stdio: ['ignore', 2, 2] });

@@ -12,7 +12,7 @@ import {
   tone,
 } from './synth.ts';
 
-/** The sounds of the room, by the name under which the game plays them. All are made here from tones and noise. */
+/** The game's sound effects, by cue name. All are synthesized from tones and noise. */
 export const SOUNDS = {
   plug: plug(),
   unplug: unplug(),
@@ -26,7 +26,7 @@ export const SOUNDS = {
   success: success(),
 } as const satisfies Readonly<Record<string, Sound>>;
 
-/** A latch of plastic: two clicks close together, the second one deeper. */
+/** A plastic latch engaging: two quick clicks, the second lower in pitch. */
 function plug(): Sound {
   const click = struck(highPass(noise(11, 0.03), 1800), 0.0005, 0.005);
   const snap = struck(lowPass(noise(12, 0.08), 1400), 0.0005, 0.016);
@@ -39,7 +39,7 @@ function plug(): Sound {
   return finished(mix(0.14, parts), 0.7);
 }
 
-/** The latch let go, then the plug sliding out. */
+/** A latch releasing, followed by the plug sliding out. */
 function unplug(): Sound {
   const snap = struck(highPass(noise(21, 0.04), 1200), 0.0005, 0.008);
   const slide = faded(lowPass(noise(22, 0.09), 2600), 0.02, 0.06);
@@ -52,7 +52,7 @@ function unplug(): Sound {
   );
 }
 
-/** A relay, then fans running up: noise that opens and a whine that climbs. */
+/** A relay click, followed by fans spinning up with swelling noise and a rising whine. */
 function powerOn(): Sound {
   const lengthS = 1.5;
   const relay = struck(lowPass(noise(31, 0.06), 900), 0.0005, 0.012);
@@ -70,7 +70,7 @@ function powerOn(): Sound {
   );
 }
 
-/** The fans running down. */
+/** Fans spinning down. */
 function powerOff(): Sound {
   const lengthS = 0.9;
   const relay = struck(lowPass(noise(41, 0.06), 700), 0.0005, 0.014);
@@ -84,7 +84,7 @@ function powerOff(): Sound {
   return finished(mix(lengthS, parts), 0.55);
 }
 
-/** The beeper of a machine in trouble: two pitches in turn, not shrill. */
+/** A hardware alarm with two soft, alternating tones. */
 function alarm(): Sound {
   const beep = (hertz: number) => faded(render(0.16, softSquare(hertz)), 0.008, 0.03);
   const parts = [880, 698, 880, 698].map((hertz, index) => ({ sound: beep(hertz), atS: index * 0.2 }));
@@ -119,7 +119,7 @@ function phone(): Sound {
   return finished(mix(1.1, parts), 0.5);
 }
 
-/** One key of a keyboard. */
+/** A single keystroke. */
 function key(): Sound {
   const click = struck(lowPass(noise(71, 0.05), 3200), 0.0005, 0.009);
   const body = struck(render(0.05, tone(190)), 0.001, 0.012);
@@ -132,7 +132,7 @@ function key(): Sound {
   );
 }
 
-/** The note of a message box. */
+/** A message box chime. */
 function ding(): Sound {
   return finished(
     struck(
@@ -144,7 +144,7 @@ function ding(): Sound {
   );
 }
 
-/** Three notes that rise: a goal was reached. */
+/** Three rising notes that signal a completed objective. */
 function success(): Sound {
   const note = (hertz: number) =>
     struck(
@@ -162,7 +162,7 @@ function bell(hertz: number, seconds: number): number {
   return partial(1, 1) + partial(2.01, 0.35) + partial(3.02, 0.15) + partial(4.2, 0.06);
 }
 
-/** A square wave without its harsh top: odd partials up to the seventh. */
+/** A softened square wave that uses only the odd harmonics up to the seventh. */
 function softSquare(hertz: number) {
   return (seconds: number) =>
     tone(hertz)(seconds) +

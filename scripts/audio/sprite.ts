@@ -1,16 +1,16 @@
 import { SAMPLE_RATE, type Sound } from './synth.ts';
 
-/** All sounds in one file, and where each lies in it: start and length in ms. */
+/** A WAV file that contains all sounds, with each sound's offset and duration in milliseconds. */
 export interface Sprite {
   readonly wav: Uint8Array;
   readonly places: Readonly<Record<string, readonly [startMs: number, lengthMs: number]>>;
 }
 
-/** Silence between two sounds, so that a player that stops late never runs into the next one. */
+/** The silence between sounds, so that playback that stops late does not reach the next sound. */
 const GAP_MS = 20;
 const HEADER_BYTES = 44;
 
-/** Puts the sounds one after the other, each at a whole millisecond, into a 16-bit mono WAV file. */
+/** Concatenates the sounds into a 16-bit mono WAV file. Each sound starts on a whole millisecond. */
 export function buildSprite(sounds: Readonly<Record<string, Sound>>): Sprite {
   const places: Record<string, readonly [number, number]> = {};
   let atMs = 0;

@@ -1,13 +1,13 @@
-/** Samples a second of everything the sprite holds; enough for clicks, fans and bells, and half the size of CD quality. */
+/** Samples per second. Half the CD rate is enough for clicks, fans and bells. */
 export const SAMPLE_RATE = 22_050;
 
 /** One sound: samples from -1 to 1 at `SAMPLE_RATE`. */
 export type Sound = Float64Array<ArrayBuffer>;
 
-/** Gives the value of a sound at `seconds` since its start. */
+/** Returns the amplitude at `seconds` after the start of a sound. */
 export type Wave = (seconds: number) => number;
 
-/** Samples `wave` over a length in seconds. */
+/** Samples `wave` for `lengthS` seconds. */
 export function render(lengthS: number, wave: Wave): Sound {
   const sound = new Float64Array(Math.round(lengthS * SAMPLE_RATE));
   for (let index = 0; index < sound.length; index += 1) sound[index] = wave(index / SAMPLE_RATE);
@@ -25,7 +25,7 @@ export function glide(fromHz: number, toHz: number, lengthS: number): Wave {
   return (seconds) => Math.sin(2 * Math.PI * (fromHz + (slope * seconds) / 2) * seconds);
 }
 
-/** White noise that is the same each time; the generator is a 32-bit xorshift. */
+/** Deterministic white noise from a 32-bit xorshift generator. */
 export function noise(seed: number, lengthS: number): Sound {
   let state = seed | 1;
   return render(lengthS, () => {
@@ -36,7 +36,7 @@ export function noise(seed: number, lengthS: number): Sound {
   });
 }
 
-/** Takes the high part off a sound: a one-pole filter, run twice. */
+/** Attenuates high frequencies by applying a one-pole filter twice. */
 export function lowPass(sound: Sound, cutoffHz: number): Sound {
   const weight = 1 - Math.exp((-2 * Math.PI * cutoffHz) / SAMPLE_RATE);
   let first = 0;
@@ -48,13 +48,12 @@ export function lowPass(sound: Sound, cutoffHz: number): Sound {
   });
 }
 
-/** Takes the low part off a sound. */
 export function highPass(sound: Sound, cutoffHz: number): Sound {
   const low = lowPass(sound, cutoffHz);
   return sound.map((sample, index) => sample - (low[index] ?? 0));
 }
 
-/** Plays several sounds at once, each from its own start in seconds and at its own level. */
+/** Mixes several sounds, each with its own start time in seconds and its own gain. */
 export function mix(
   lengthS: number,
   parts: readonly { sound: Sound; atS?: number; level?: number }[],
@@ -70,7 +69,7 @@ export function mix(
   return mixed;
 }
 
-/** Makes a sound begin within `attackS` and die away with the time constant `decayS`. */
+/** Applies a linear attack of `attackS` seconds and an exponential decay with time constant `decayS`. */
 export function struck(sound: Sound, attackS: number, decayS: number): Sound {
   return sound.map((sample, index) => {
     const seconds = index / SAMPLE_RATE;
@@ -78,7 +77,7 @@ export function struck(sound: Sound, attackS: number, decayS: number): Sound {
   });
 }
 
-/** Fades both ends, so that cutting a sound out of the sprite never clicks. */
+/** Fades the sound in and out to prevent clicks at its boundaries in the sprite. */
 export function faded(sound: Sound, inS: number, outS: number): Sound {
   const lengthS = sound.length / SAMPLE_RATE;
   return sound.map((sample, index) => {

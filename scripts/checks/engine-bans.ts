@@ -1,7 +1,9 @@
 import ts from 'typescript';
 import { type Finding, findingAt, isReference, type SourceFile, walk } from './source-files.ts';
 
-/** The folders that have to give the same result on every machine, in every browser and in every language. */
+/**
+ * Folders whose code must produce identical results on every machine, in every browser and in every locale.
+ */
 export const ENGINE_FOLDERS: readonly string[] = [
   'src/kernel',
   'src/domain',
@@ -11,7 +13,9 @@ export const ENGINE_FOLDERS: readonly string[] = [
   'src/prompt',
 ];
 
-/** What IEEE 754 or the language defines to the last bit; everything else of `Math` may differ between engines. */
+/**
+ * The `Math` members whose results are exactly specified. The others can differ between JavaScript engines.
+ */
 const EXACT_MATH = new Set([
   'abs',
   'ceil',
@@ -30,17 +34,17 @@ const EXACT_MATH = new Set([
 ]);
 
 const BANNED_GLOBALS: ReadonlyMap<string, string> = new Map([
-  ['Date', 'simulated time comes from the world, never from the machine'],
-  ['Intl', 'text belongs to content and i18n'],
-  ['Promise', 'the engine runs to its end in one call'],
-  ['globalThis', 'it is a way round the other bans'],
-  ['Function', 'it is a way round the other bans'],
-  ['eval', 'it is a way round the other bans'],
+  ['Date', 'use the simulated time in the world, not the system clock'],
+  ['Intl', 'format text in content or i18n'],
+  ['Promise', 'the engine must be synchronous'],
+  ['globalThis', 'it can bypass the other determinism checks'],
+  ['Function', 'it can bypass the other determinism checks'],
+  ['eval', 'it can bypass the other determinism checks'],
   ['WeakRef', 'its result depends on the garbage collector'],
   ['FinalizationRegistry', 'its result depends on the garbage collector'],
 ]);
 
-/** Finds what would make a run depend on machine, time, language or scheduling. */
+/** Finds code that would make a run depend on the machine, clock, locale or task scheduling. */
 export function findEngineBans(files: readonly SourceFile[]): readonly Finding[] {
   const findings: Finding[] = [];
   for (const file of files) {
@@ -54,8 +58,8 @@ export function findEngineBans(files: readonly SourceFile[]): readonly Finding[]
 
 function banOf(node: ts.Node): string | undefined {
   if (ts.isForInStatement(node)) return 'for…in follows the prototype chain; use Object.keys or a Map';
-  if (ts.isAwaitExpression(node)) return 'await: the engine runs to its end in one call';
-  if (node.kind === ts.SyntaxKind.AsyncKeyword) return 'async: the engine runs to its end in one call';
+  if (ts.isAwaitExpression(node)) return 'await: the engine must be synchronous';
+  if (node.kind === ts.SyntaxKind.AsyncKeyword) return 'async: the engine must be synchronous';
   if (node.kind === ts.SyntaxKind.ImportKeyword && ts.isCallExpression(node.parent))
     return 'import() is asynchronous';
   if (ts.isBinaryExpression(node)) return banOfPower(node);
@@ -63,19 +67,20 @@ function banOf(node: ts.Node): string | undefined {
   return undefined;
 }
 
-/** `**` is `Math.pow` by another name; between two literals the result is exact enough to be read by a person. */
+/**
+ * `**` is as imprecise as `Math.pow`. It is allowed only between literals, where the result is easy to check.
+ */
 function banOfPower(node: ts.BinaryExpression): string | undefined {
   const kind = node.operatorToken.kind;
-  if (kind === ts.SyntaxKind.AsteriskAsteriskEqualsToken) return '**= is not exact; multiply';
+  if (kind === ts.SyntaxKind.AsteriskAsteriskEqualsToken) return '**= is not exact; use multiplication';
   if (kind !== ts.SyntaxKind.AsteriskAsteriskToken) return undefined;
   const literal = ts.isNumericLiteral(node.left) && ts.isNumericLiteral(node.right);
-  return literal ? undefined : '** is not exact; multiply';
+  return literal ? undefined : '** is not exact; use multiplication';
 }
 
 function banOfName(node: ts.Identifier): string | undefined {
   const name = node.text;
-  if (name === 'localeCompare' || name.startsWith('toLocale'))
-    return `${name} depends on the language of the machine`;
+  if (name === 'localeCompare' || name.startsWith('toLocale')) return `${name} depends on the system locale`;
   if (!isReference(node)) return undefined;
   if (name === 'Math') return banOfMath(node);
   const reason = BANNED_GLOBALS.get(name);
@@ -84,10 +89,8 @@ function banOfName(node: ts.Identifier): string | undefined {
 
 function banOfMath(node: ts.Identifier): string | undefined {
   const { parent } = node;
-  if (!ts.isPropertyAccessExpression(parent)) return 'Math only as Math.<exact function>';
+  if (!ts.isPropertyAccessExpression(parent)) return 'Math can be used only as Math.<exact function>';
   const member = parent.name.text;
   if (EXACT_MATH.has(member)) return undefined;
-  return member === 'random'
-    ? 'Math.random: use a stream of the seeded generator'
-    : `Math.${member} is not exact`;
+  return member === 'random' ? 'Math.random: use a seeded random stream' : `Math.${member} is not exact`;
 }

@@ -2,8 +2,8 @@ import ts from 'typescript';
 import { type Finding, findingAt, isReference, type SourceFile, walk } from './source-files.ts';
 
 /**
- * Finds the name `Phaser` outside of the scene. `phaser.d.ts` declares it as a global, so a file can depend on
- * Phaser without any import for the boundary checker to see.
+ * Finds uses of `Phaser` outside `src/rack/scene`. `phaser.d.ts` declares it as a global, so a file can use
+ * it without an import that the dependency checker would detect.
  */
 export function findPhaserGlobal(files: readonly SourceFile[]): readonly Finding[] {
   const findings: Finding[] = [];
@@ -11,7 +11,7 @@ export function findPhaserGlobal(files: readonly SourceFile[]): readonly Finding
     if (file.path.startsWith('src/rack/scene/')) continue;
     walk(file.ast, (node) => {
       if (!ts.isIdentifier(node) || node.text !== 'Phaser' || !isReference(node)) return;
-      findings.push(findingAt(file, node, 'Phaser only under src/rack/scene'));
+      findings.push(findingAt(file, node, 'Phaser can be used only in src/rack/scene'));
     });
   }
   return findings;

@@ -1,16 +1,15 @@
 import ts from 'typescript';
 import { type Finding, findingAt, type SourceFile, walk } from './source-files.ts';
 
-/** Lines a file and a function may have at most. */
 export const FILE_LINES = 400;
 export const FUNCTION_LINES = 70;
 
-/** A file or function that is too long, and how long it is. */
+/** A file or function that exceeds its line limit. */
 export interface SizeExcess extends Finding {
   readonly lines: number;
 }
 
-/** Finds files and functions too long to be read at one go. A `describe` block is a chapter and not a function. */
+/** Finds files and functions that exceed their line limits. `describe` callbacks are exempt. */
 export function findSizeExcess(files: readonly SourceFile[]): readonly SizeExcess[] {
   const findings: SizeExcess[] = [];
   for (const file of files) {
@@ -19,7 +18,7 @@ export function findSizeExcess(files: readonly SourceFile[]): readonly SizeExces
       findings.push({
         path: file.path,
         line: FILE_LINES + 1,
-        message: `${lines} lines, at most ${FILE_LINES}`,
+        message: `file has ${lines} lines; the limit is ${FILE_LINES}`,
         lines,
       });
     }
@@ -27,7 +26,7 @@ export function findSizeExcess(files: readonly SourceFile[]): readonly SizeExces
       if (!ts.isFunctionLike(node) || isChapter(node)) return;
       const length = lineCount(file.ast, node);
       if (length <= FUNCTION_LINES) return;
-      const message = `a function of ${length} lines, at most ${FUNCTION_LINES}`;
+      const message = `function has ${length} lines; the limit is ${FUNCTION_LINES}`;
       findings.push({ ...findingAt(file, node, message), lines: length });
     });
   }

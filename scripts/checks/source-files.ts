@@ -2,20 +2,22 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import ts from 'typescript';
 
-/** One parsed TypeScript file, with its path relative to the root that was searched, in `/` spelling. */
+/** A parsed TypeScript file. `path` is relative to the search root and uses forward slashes. */
 export interface SourceFile {
   readonly path: string;
   readonly ast: ts.SourceFile;
 }
 
-/** A rule broken at a place; `line` counts from 1. */
+/** A rule violation and its location. `line` is 1-based. */
 export interface Finding {
   readonly path: string;
   readonly line: number;
   readonly message: string;
 }
 
-/** Reads and parses all TypeScript files below `folders` of `root`, except those whose path `skip` matches. */
+/**
+ * Parses all TypeScript files under `folders`, which are relative to `root`, except paths that match `skip`.
+ */
 export function readSources(root: string, folders: readonly string[], skip?: RegExp): readonly SourceFile[] {
   return folders
     .flatMap((folder) => filesBelow(join(root, folder)))
@@ -34,20 +36,18 @@ export function walk(node: ts.Node, visit: (node: ts.Node) => void): void {
   ts.forEachChild(node, (child) => walk(child, visit));
 }
 
-/** A finding at the place of `node`. */
+/** Creates a finding at the location of `node`. */
 export function findingAt(file: SourceFile, node: ts.Node, message: string): Finding {
   const { line } = file.ast.getLineAndCharacterOfPosition(node.getStart(file.ast));
   return { path: file.path, line: line + 1, message };
 }
 
-/** `path:line: message`, as editors and terminals link it. */
+/** Formats a finding as `path:line: message`, which editors and terminals recognize as a link. */
 export function showFinding(finding: Finding): string {
   return `${finding.path}:${finding.line}: ${finding.message}`;
 }
 
-/**
- * Whether an identifier reads a global or local name, and is not merely the spelling of a member or of a property.
- */
+/** Whether an identifier refers to a global or local binding rather than naming a member or property. */
 export function isReference(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isPropertyAccessExpression(parent)) return parent.name !== node;

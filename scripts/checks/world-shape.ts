@@ -3,8 +3,8 @@ import ts from 'typescript';
 const ROOT = 'src/domain/core/world.ts';
 
 /**
- * Every field of the world and of all that it holds, one a line, as the compiler knows them. Two builds with the same text
- * read each other's worlds; where it differs, worlds that people have kept need a migration.
+ * Lists every field of `World` and its nested types, one per line. Builds with identical output can load each
+ * other's worlds. If the output changes, saved worlds need a migration.
  */
 export function worldShape(): string {
   const { config } = ts.readConfigFile('tsconfig.engine.json', ts.sys.readFile);
@@ -27,7 +27,7 @@ export function worldShape(): string {
       const name = type.aliasSymbol?.name;
       for (const part of type.types) {
         describe(part);
-        // A member that is written out has no name of its own: it is one line of the union.
+        // An inline union member has no name, so list it under the name of the union.
         if (name !== undefined && part.getSymbol()?.name === '__type')
           lines.set(`${name} ${lines.size}`, [
             `${name}: ${sorted(checker.typeToString(part, undefined, FORMAT))}`,
@@ -42,7 +42,7 @@ export function worldShape(): string {
     lines.set(name, []);
     const fields = checker.getPropertiesOfType(type).map((field) => {
       const inner = checker.getTypeOfSymbol(field);
-      // What has happened stays as it was told; new rules tell new things.
+      // Skip event types: recorded events are never migrated, and later rules can add new types.
       if (field.name !== 'events') describe(inner);
       const optional = (field.flags & ts.SymbolFlags.Optional) === 0 ? '' : '?';
       return `${name}.${field.name}${optional}: ${sorted(checker.typeToString(inner, undefined, FORMAT))}`;
@@ -50,7 +50,7 @@ export function worldShape(): string {
     lines.set(name, fields);
   }
 
-  /** Of a type that the project has named; null for the language's own and for those written out where they are used. */
+  /** Returns the name of a type declared in this project, or null for built-in and inline types. */
   function nameOf(type: ts.Type): string | null {
     const symbol = type.aliasSymbol ?? type.getSymbol();
     const file = symbol?.declarations?.[0]?.getSourceFile().fileName ?? '';
@@ -65,7 +65,7 @@ export function worldShape(): string {
 
 const FORMAT = ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.UseAliasDefinedOutsideCurrentScope;
 
-/** The compiler lists the members of a union as it meets them. */
+/** Sorts string literal unions, which the compiler lists in the order it first encounters their members. */
 function sorted(type: string): string {
   return type.replaceAll(/"[^"]+"(?: \| "[^"]+")+/g, (union) => union.split(' | ').toSorted().join(' | '));
 }

@@ -8,10 +8,10 @@ import { importRun, visit } from '../../test/support/screens/visitor.ts';
 import { addressOf, servePreview } from '../../test/support/serve-built-app.ts';
 
 const FOLDER = 'docs/pictures';
-/** Into the outage, while the group starts on the other node. */
+/** At this point in the outage, the group is coming online on the other node. */
 const INTO_THE_FAILURE_MS = seconds(40);
 
-/** Takes the pictures of the README from the built game: `npx tsx scripts/pictures/make-pictures.ts`. */
+/** Takes the README screenshots from a fresh build. Usage: `npx tsx scripts/pictures/make-pictures.ts`. */
 async function main(): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
   await build({ logLevel: 'warn' });

@@ -23,14 +23,14 @@ export const engine = { createSession, continueSession, openSave, medalCriteria 
 const EXPORT_MARGINS = 'export const archivedMargins = { percent: medalLimits, graceUserMs: grace };';
 
 const PRINT_LEVELS = `
-import { compiledText } from './src/cli/compiled-text.ts';
-import { builtInLevels } from './src/cli/load-level.ts';
-console.log('[' + builtInLevels().map((id) => compiledText('levels/' + id)).join(',') + ']');
+import { compileLevelToJson } from './src/cli/level-json.ts';
+import { listBuiltInLevelIds } from './src/cli/load-level.ts';
+console.log('[' + listBuiltInLevelIds().map((id) => compileLevelToJson('levels/' + id)).join(',') + ']');
 `;
 
 const PRINT_QUESTIONS = `
-import { readStock } from './src/cli/items/read-stock.ts';
-console.log(JSON.stringify(readStock()));
+import { readQuestionBank } from './src/cli/items/read-question-bank.ts';
+console.log(JSON.stringify(readQuestionBank()));
 `;
 
 async function bundleEngine(folder: string): Promise<string> {

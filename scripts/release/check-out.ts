@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
-/** Hands the sources of a commit to `work`, in a folder of their own with the packages of this checkout. */
+/** Extracts a commit to a temporary folder that shares this checkout's `node_modules`, and calls `work`. */
 export async function withCommit<T>(commit: string, work: (folder: string) => T | Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'cluster-room-release-'));
   try {
@@ -16,10 +16,10 @@ export async function withCommit<T>(commit: string, work: (folder: string) => T 
   }
 }
 
-/** Runs a program as if it belonged to the commit; returns what it printed. */
+/** Runs TypeScript source code in an extracted commit and returns its standard output. */
 export function runThere(folder: string, program: string): string {
-  writeFileSync(join(folder, 'kept.ts'), program);
-  return execFileSync(resolve('node_modules/.bin/tsx'), ['kept.ts'], {
+  writeFileSync(join(folder, 'release-script.ts'), program);
+  return execFileSync(resolve('node_modules/.bin/tsx'), ['release-script.ts'], {
     cwd: folder,
     encoding: 'utf8',
     maxBuffer: 1 << 30,

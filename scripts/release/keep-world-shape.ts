@@ -5,7 +5,7 @@ import { worldShape } from '../checks/world-shape.ts';
 const file = `test/released/world-${simVersion}.txt`;
 if (existsSync(`test/released/${simVersion}`)) {
   console.error(
-    `Rules ${simVersion} are released. Raise simVersion and write a step in migrations.ts first.`,
+    `Rules version ${simVersion} is already released. Increment simVersion and add a migration first.`,
   );
   process.exitCode = 1;
 } else writeFileSync(file, worldShape());

@@ -3,19 +3,19 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { runThere, withCommit } from './check-out.ts';
 
-/** One run of a level as a release has saved it. */
+/** The saves that a release produces for one run of a level. */
 interface Kept {
   readonly id: string;
-  /** From the middle of the solution. */
+  /** A save from halfway through the reference solution. */
   readonly middle: unknown;
-  /** What the solution goes on with, as a file of commands; none where only waiting is left. */
+  /** The remaining solution steps, in command file format. Empty if only waiting remains. */
   readonly rest: { readonly steps: readonly unknown[] };
   readonly end: unknown;
 }
 
-/** Plays the solution of every level and prints the run from its middle and from its end. */
+/** Plays each level's reference solution and prints saves from the middle and the end of the run. */
 const PLAY = `
-import { builtInLevels, loadLevel } from './src/cli/load-level.ts';
+import { listBuiltInLevelIds, loadLevel } from './src/cli/load-level.ts';
 import { createSession, runScript } from '#session';
 
 const span = (ms) => Math.ceil(ms / 1000) + 's';
@@ -27,7 +27,7 @@ const step = ({ name, waitMs, patienceMs, untilObjective, untilFault, command })
   ...(untilFault === undefined ? {} : { untilFault }),
   do: command,
 });
-const kept = builtInLevels().map((id, index) => {
+const fixtures = listBuiltInLevelIds().map((id, index) => {
   const { blunders, ...playable } = loadLevel(id).value;
   const session = createSession({ level: playable, seed: index + 1 });
   const { level } = session;
@@ -37,7 +37,7 @@ const kept = builtInLevels().map((id, index) => {
   const rest = { steps: level.reference.slice(middle.log().length).map(step) };
   return { id, middle: middle.save(), rest, end: session.save() };
 });
-console.log(JSON.stringify(kept));
+console.log(JSON.stringify(fixtures));
 `;
 
 const [commit, folder] = process.argv.slice(2);

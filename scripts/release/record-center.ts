@@ -156,7 +156,7 @@ async function recordBrowser(page: Page, pin: string): Promise<void> {
       values.onsuccess = () => resolve(Object.fromEntries(keys.result.map((key, i) => [key, values.result[i]])));
     };
   })`);
-  // The result that the release itself gives for the exam that is unfinished in the browser store.
+  // Finish the stored, unfinished exam to record the result that this release calculates for it.
   await goAnew(page, `${server.url}/`, '#/practice/availability');
   files['evidence-continued'] = await finishExam(page);
 }

@@ -1,12 +1,14 @@
 import { join } from 'node:path';
 import { runnerImport } from 'vite';
 
-/** The command line's way to levels and questions: with file, line and remedy for whatever is wrong with them. */
+/**
+ * The command-line loaders for levels and questions. Their errors include the file, line and suggested fix.
+ */
 type CommandLine = typeof import('./built-texts.ts');
 
 const loaded = new Map<string, Promise<CommandLine>>();
 
-/** The command line's code, whose engine takes seconds to be imported: once for all plugins. */
+/** Imports the loaders once for all plugins, because importing the engine takes several seconds. */
 export function commandLine(root: string): Promise<CommandLine> {
   const before = loaded.get(root);
   if (before !== undefined) return before;

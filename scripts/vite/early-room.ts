@@ -4,38 +4,40 @@ import type { TextPart } from '../../src/i18n/text-parts.ts';
 import { openCanvas, pixelRatio, type RoomCanvas } from '../../src/rack/scene/room-canvas.ts';
 import { textsIn } from './texts-plugin.ts';
 
-/** Modules that need nothing else of ours, so that the page can set to work with them before the application is there. */
+/** Self-contained modules that the page can run before the application has loaded. */
 const BEGINNINGS = {
   drawings: { file: '/src/rack/scene/draw-art.ts', name: 'read-drawings' },
   phaser: { file: '/src/rack/scene/start-phaser.ts', name: 'start-phaser' },
 } as const;
-/** Chunks of the room, Phaser last: while it arrives the page has the others to work on. */
+/** The rack room chunks. Phaser is last so that the page can process the others while it downloads. */
 const CHUNKS = ['room', 'scene', 'enter-game', 'play-screen', 'phaser'] as const;
-/** Parts of the texts that the room needs, in the order in which it asks for them. */
+/** The translation bundles that the rack room needs, in the order it requests them. */
 const TEXTS: readonly TextPart[] = ['shell', 'game'];
-/** Fonts that the room paints with. */
+/** Fonts used on the rack room canvas. */
 const FONTS = /ibm-plex-(?:mono-latin-[46]|sans-latin-6)00-normal[^/]*\.woff2$/;
 const LEVEL_MODULE = /^\0virtual:levels\/(.+)$/;
 
-/** Files of the room, by what they are for; addresses are relative to the page. */
+/** The rack room's files, grouped by purpose. URLs are relative to the page. */
 interface RoomFiles {
   readonly code: readonly string[];
   readonly styles: readonly string[];
   readonly fonts: readonly string[];
-  /** The first exports `openSheets` and `prepareDrawings`, the other is what it is made of. */
+  /** The entry chunk for the drawing code, followed by the chunk that implements it. */
   readonly drawings: readonly [string, string];
   /** Exports `startPhaserEarly`. */
   readonly phaser: string;
-  /** Each exports its `level`. */
+  /** Level chunks by level ID. Each exports `level`. */
   readonly levels: Readonly<Record<string, string>>;
-  /** By language; the page guesses it from the browser as long as it does not know the settings. */
+  /**
+   * Translation chunks by language. The page uses the browser language because settings have not loaded yet.
+   */
   readonly texts: Readonly<Record<string, readonly string[]>>;
 }
 
 /**
- * Lets the page fetch the room's code from its first script when the address asks for a room, open the canvas meanwhile, and
- * start Phaser as soon as that is there. The application would find out only when its own code has arrived. What it fetches
- * is what `import()` asks for later, so nothing is fetched twice.
+ * Injects a script that speeds up direct links to a level. Before the application loads, the script preloads
+ * the rack room code, creates the canvas and starts Phaser. It uses the same URLs as the later `import()`
+ * calls, so nothing is downloaded twice.
  */
 export function earlyRoom(): Plugin {
   let isBuild = false;
@@ -59,7 +61,7 @@ export function earlyRoom(): Plugin {
     },
     transformIndexHtml: {
       order: 'post',
-      // A file of its own: servers that are strict let no script run that stands in the page.
+      // Use an external file, because a strict Content Security Policy blocks inline scripts.
       handler: () =>
         isBuild ? [{ tag: 'script', injectTo: 'head-prepend', attrs: { src: `./${src}` } }] : undefined,
     },
@@ -73,7 +75,7 @@ function roomFiles(outputs: readonly (Rolldown.OutputChunk | Rolldown.OutputAsse
     const id = LEVEL_MODULE.exec(facadeModuleId ?? '')?.[1];
     return id === undefined ? [] : [[id, fileName] as const];
   });
-  // Not the chunk that shares the name and has the code: only the entry keeps the names of what it exports.
+  // An implementation chunk can have the same name, but only the entry chunk preserves export names.
   const entries = chunks.filter(({ isEntry }) => isEntry);
   return {
     drawings: [fileOf(BEGINNINGS.drawings.name, entries), fileOf('drawings', chunks)],
@@ -99,7 +101,7 @@ function textFiles(chunks: readonly Rolldown.OutputChunk[]): RoomFiles['texts'] 
   return files;
 }
 
-/** Runs in the page, as text: everything it needs comes as its arguments. */
+/** This function is serialized and run in the page, so it cannot refer to anything else in this module. */
 function beginEarly(files: RoomFiles, open: (ratio: number) => RoomCanvas | null, ratio: () => number): void {
   const levelId = /^#\/play\/([^?/]+)/.exec(location.hash)?.[1];
   if (levelId === undefined) return;
@@ -115,7 +117,7 @@ function beginEarly(files: RoomFiles, open: (ratio: number) => RoomCanvas | null
     href === undefined
       ? Promise.reject()
       : import(/* @vite-ignore */ new URL(`./${href}`, document.baseURI).href);
-  // What fails here fails again, and is reported, where it is needed.
+  // Errors are ignored here. The application repeats each step and reports any failure.
   const unsaid = () => {};
   const level = files.levels[levelId];
   const texts = files.texts[navigator.language.slice(0, 2)] ?? files.texts['en'] ?? [];
@@ -123,14 +125,15 @@ function beginEarly(files: RoomFiles, open: (ratio: number) => RoomCanvas | null
     fetchNow(href, { rel: 'modulepreload' });
   for (const href of files.styles) fetchNow(href, { rel: 'preload', as: 'style' });
   for (const href of files.fonts) fetchNow(href, { rel: 'preload', as: 'font' });
-  // The browser needs a while for a context.
+  // Start early, because creating a WebGL context is slow.
   const opened = open(ratio());
   window.clusterRoomCanvas = opened;
   run(files.phaser).then(({ startPhaserEarly }) => startPhaserEarly(), unsaid);
   const drawings = run(files.drawings[0]);
   drawings.then(({ openSheets }) => opened !== null && openSheets(opened.canvas), unsaid);
   Promise.all([drawings, run(level)]).then(
-    // What has slots is drawn with the cards that are in them, which only the world knows.
+    // Skip devices with slots: their images depend on the installed cards, which are not known until the
+    // world exists.
     ([{ prepareDrawings }, { level: built }]) =>
       prepareDrawings(built.setup.devices.filter((device: { slots?: number }) => device.slots === undefined)),
     unsaid,
@@ -139,6 +142,6 @@ function beginEarly(files: RoomFiles, open: (ratio: number) => RoomCanvas | null
 
 function fileOf(name: string, chunks: readonly Rolldown.OutputChunk[]): string {
   const chunk = chunks.find((each) => each.name === name);
-  if (chunk === undefined) throw new Error(`early-room: there is no chunk ${name}`);
+  if (chunk === undefined) throw new Error(`early-room: chunk ${name} was not found`);
   return chunk.fileName;
 }

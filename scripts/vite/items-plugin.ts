@@ -1,7 +1,10 @@
 import type { Plugin } from 'vite';
 import { commandLine } from './command-line.ts';
 
-/** Checks the questions when the game is built. Who practises gets texts and keys; what proves them comes with the first state that is tried. */
+/**
+ * Checks and embeds the questions at build time. Text and answer keys go in one module. The simulation steps
+ * go in another, which loads only when a user first tries a question in the simulator.
+ */
 export function itemsPlugin({ root }: { readonly root: string }): Plugin {
   return {
     name: 'cluster-room-items',

@@ -5,10 +5,7 @@ import type { Plugin } from 'vite';
 const HELPER = '\0vite/preload-helper.js';
 const OURS = fileURLToPath(new URL('../../src/app/lazy-import.ts', import.meta.url));
 
-/**
- * Sends every `import()` of the build through `src/app/lazy-import.ts`, so that what could not be fetched is asked for
- * again: consoles, screens, levels, texts, sounds, styles and the room's code alike.
- */
+/** Routes every `import()` in the build through `src/app/lazy-import.ts`, which retries failed downloads. */
 export function lazyImports(): Plugin {
   const styles = new Set<string>();
   return {
@@ -18,9 +15,9 @@ export function lazyImports(): Plugin {
     config: () => ({
       build: {
         modulePreload: {
-          // A browser that knows no preloading fetches the same files a little later.
+          // Browsers without module preloading just fetch the same files slightly later.
           polyfill: false,
-          // Vite names no file for a module that imports nothing else.
+          // Vite lists no files for a module without dependencies, so add the module's own file.
           resolveDependencies: (file, files, { hostType }) =>
             hostType === 'html' || files.includes(file) || styles.has(file) ? files : [file, ...files],
         },
@@ -31,7 +28,7 @@ export function lazyImports(): Plugin {
       handler: () => `export { importFetched as __vitePreload } from ${JSON.stringify(OURS)};`,
     },
     generateBundle(_options, bundle) {
-      // Vite writes no script for what is a style sheet and nothing else.
+      // Vite emits no script for a CSS-only chunk.
       for (const chunk of Object.values(bundle))
         if (chunk.type === 'chunk' && chunk.moduleIds.every((id) => id.endsWith('.css')))
           styles.add(chunk.fileName);

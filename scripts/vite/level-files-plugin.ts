@@ -8,8 +8,8 @@ const MODULE = 'virtual:level-files';
 const RESOLVED = '\0';
 
 /**
- * The files of the built-in levels as their authors wrote them, for people's own levels: `presets`, which those may name,
- * and each level as a pattern. Each folder is a chunk of its own, fetched when it is needed.
+ * Provides the YAML sources that custom levels build on: the presets, and each built-in level as a template.
+ * Each folder is a separate chunk that loads on demand.
  */
 export function levelFilesPlugin(options: { readonly root: string }): Plugin {
   const levelsRoot = join(options.root, 'levels');

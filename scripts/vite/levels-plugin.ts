@@ -11,18 +11,18 @@ const INDEX_MODULE = 'virtual:levels';
 const LEVEL_MODULE = 'virtual:levels/';
 const RESOLVED = '\0';
 
-/** The keys of `text.<lang>.yaml` that the course map shows; the rest of a level's text is fetched with the level. */
+/** The `text.<lang>.yaml` keys that the course map shows. All other text loads with the level. */
 const INDEX_TEXT_KEYS = ['title', 'summary'] as const;
 
 /**
- * Checks and compiles the built-in levels, so that the browser needs neither a YAML parser nor the checks for them:
- * `virtual:levels` is small and eager, each level is a chunk of its own.
+ * Checks and compiles the built-in levels at build time, so the browser can play them without a YAML parser
+ * or validation code. `virtual:levels` is a small index that loads eagerly. Each level is a separate chunk.
  */
 export function levelsPlugin(options: { readonly root: string }): Plugin {
   const levelsRoot = join(options.root, 'levels');
   return {
     name: 'cluster-room-levels',
-    // The filters keep the bundler from calling for each of thousands of modules that are none of ours.
+    // The filters prevent the bundler from calling these hooks for thousands of unrelated modules.
     resolveId: {
       filter: { id: /^virtual:levels(?:\/|$)/ },
       handler: (id) => RESOLVED + id,
@@ -43,7 +43,7 @@ export function levelsPlugin(options: { readonly root: string }): Plugin {
   };
 }
 
-/** The ids (folder names) of the built-in levels, in order. A folder without `level.yaml`, such as `presets`, is none. */
+/** Returns the sorted IDs (folder names) of the built-in levels. Skips folders without `level.yaml`. */
 export function listLevelIds(levelsRoot: string): readonly string[] {
   if (!existsSync(levelsRoot)) return [];
   return readdirSync(levelsRoot, { withFileTypes: true })
@@ -52,7 +52,7 @@ export function listLevelIds(levelsRoot: string): readonly string[] {
     .sort();
 }
 
-/** The source of `virtual:levels`. */
+/** Generates the source code of `virtual:levels`. */
 export function indexModule(levelsRoot: string): string {
   const ids = listLevelIds(levelsRoot);
   const index = ids.map((id) => {
@@ -71,15 +71,15 @@ export function indexModule(levelsRoot: string): string {
     '};',
     'export async function loadLevel(id) {',
     '  const load = loaders[id];',
-    '  if (!load) throw new Error("There is no level " + JSON.stringify(id));',
+    '  if (!load) throw new Error("Unknown level " + JSON.stringify(id));',
     '  return (await load()).level;',
     '}',
   ].join('\n');
 }
 
-/** The source of one level's module, from the level as JSON. */
+/** Generates the source code of a level's module from its JSON. */
 export function levelModule(json: string): string {
-  // Parsing a string is faster for the browser than the same data as an object literal.
+  // Browsers parse a JSON string faster than the equivalent object literal.
   return `export const level = JSON.parse(${JSON.stringify(json)});`;
 }
 
@@ -113,25 +113,27 @@ function indexTexts(levelsRoot: string, id: string): Record<string, Record<strin
   return index;
 }
 
-/** The chapter that a level names. One that there is not is reported with its place when the level is compiled. */
+/** Returns the level's chapter or the default. An unknown chapter is reported when the level is compiled. */
 function chapterOf(level: unknown): ChapterId {
   const named = (level as { readonly chapter?: unknown } | null)?.chapter;
   return chapters.find((chapter) => chapter === named) ?? lastChapter;
 }
 
-/** What the course map says of the level; null when it says nothing. What is wrong in it is reported with the level. */
+/** Returns the level's course map metadata, or null. Errors in it are reported when the level is compiled. */
 function courseOf(level: unknown): CourseFacts | null {
   const { course } = (level ?? {}) as { readonly course?: Partial<CourseFacts> };
   return course === undefined ? null : ({ buildsOn: [], ...course } as CourseFacts);
 }
 
-/** In whatever encoding it was saved; one that cannot be read is reported when the level is compiled. */
+/** Reads a file in any supported encoding. Decoding errors are reported when the level is compiled. */
 function decoded(file: string): string {
   const text = decodeText(readFileSync(file));
   return text.ok ? text.value.replace(/\r\n?/g, '\n') : '';
 }
 
-/** Parses one file strictly; throws with file, line and column, since a broken level must not reach a build. */
+/**
+ * Parses a YAML file strictly. Throws with the file, line and column, so that a broken level fails the build.
+ */
 function readYaml(file: string): unknown {
   if (!existsSync(file)) return undefined;
   const lineCounter = new LineCounter();

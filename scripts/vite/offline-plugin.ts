@@ -4,12 +4,14 @@ import { join, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { workOffline } from './offline-worker.ts';
 
-/** `src/app/offline.ts` asks for it. */
+/** The file name that the application registers as its service worker. */
 const WORKER = 'offline-worker.js';
-/** Older fonts that browsers with service workers do not ask for, and what is for editors and readers. */
+/**
+ * Skips WOFF fallback fonts, editor schemas and documentation. `index.html` is cached under the folder URL.
+ */
 const NOT_PLAYED = /\.(?:woff|schema\.json|md)$|^index\.html$/;
 
-/** Writes the service worker of a build, which knows all its files by name. */
+/** Generates the service worker, including the list of files to cache. */
 export function offlinePlugin(): Plugin {
   return {
     name: 'offline',
@@ -31,7 +33,7 @@ export function offlinePlugin(): Plugin {
           .sort();
         for (const name of names) hash.update(name).update(readFileSync(join(dir, name)));
         const build = hash.digest('hex').slice(0, 16);
-        // The page is asked for by its folder, which is the empty name.
+        // The page is requested by its folder URL, which corresponds to the empty relative path.
         const files = ['', ...names.filter((name) => !NOT_PLAYED.test(name))];
         writeFileSync(
           join(dir, WORKER),

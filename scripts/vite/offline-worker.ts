@@ -1,4 +1,4 @@
-/** What the worker uses of its global scope, whose types exclude those of a page. */
+/** The parts of the service worker global scope used here. The standard types conflict with the DOM types. */
 interface WorkerScope {
   readonly registration: { readonly scope: string };
   readonly clients: { claim(): Promise<void> };
@@ -17,17 +17,18 @@ interface FetchEvent {
 }
 
 /**
- * Runs as the service worker of a build, as text: everything it needs comes as its arguments. It keeps the files of the build
- * and answers with them when the server does not. The page itself comes from the server whenever that answers, so a new
- * build is there at the next visit; a page that is open goes on with the files of its own build, which are kept as well.
+ * The service worker. It is serialized, so it cannot refer to anything else in this module.
+ *
+ * It caches the build's files for offline use. The page itself is fetched network-first, so a new build
+ * appears on the next visit. An open page continues to use the cached files of its own build.
  */
 export function workOffline(build: string, files: readonly string[]): void {
   const worker = self as unknown as WorkerScope;
   const { scope } = worker.registration;
-  // Other copies of the game may lie on the same server, each in a folder of its own.
+  // Include the scope, because one server can host several copies of the game in different folders.
   const prefix = `cluster-room ${scope} `;
   const patienceMs = 5000;
-  // Names of these files change with what is in them.
+  // Asset file names contain a content hash.
   const isLasting = (url: string) => url.startsWith(`${scope}assets/`);
   const isArchive = (name: string) =>
     /^assets\/(?:rules-9|(?:engine|levels|questions)-[0-9a-f]{8})-/.test(name);
@@ -39,7 +40,7 @@ export function workOffline(build: string, files: readonly string[]): void {
       (name) => name.startsWith(prefix) && name !== prefix + build,
     );
     const cache = await caches.open(prefix + build);
-    // One after the other: whoever plays meanwhile comes first.
+    // Download sequentially to leave bandwidth for the running game.
     for (const file of files.filter((name) => isUpgrade || !isArchive(name))) {
       const url = scope + file;
       const response =
@@ -50,7 +51,7 @@ export function workOffline(build: string, files: readonly string[]): void {
     await worker.skipWaiting();
   }
 
-  /** Pages that were open before the new build go on with the one before it. */
+  /** Deletes old caches, except that of the previous build, which open pages may still need. */
   async function dropOldBuilds(): Promise<void> {
     const builds = (await caches.keys()).filter((name) => name.startsWith(prefix) && name !== prefix + build);
     await Promise.all(builds.slice(0, -1).map((name) => caches.delete(name)));

@@ -1,9 +1,10 @@
 /*
- * The part of Phaser that the rack room uses: game, scene, cameras, display list, images, blitters, ropes, canvas textures.
- * Left out: loader, tweens, clock, input plugin, sound, physics, tilemaps, text, canvas renderer.
+ * The subset of Phaser that the rack room uses: game, scene, cameras, display list, images, blitters, ropes
+ * and canvas textures. It omits the loader, tweens, clock, input plugin, sound, physics, tilemaps, text and
+ * canvas renderer.
  */
 import 'phaser/src/polyfills/requestVideoFrame.js';
-// The renderer's modules refer to each other in a ring that only holds when entered here.
+// The renderer modules have a circular dependency that resolves only if this module is imported first.
 import 'phaser/src/renderer/index.js';
 import 'phaser/src/events/EventEmitter.js';
 import 'phaser/src/cameras/2d/CameraManager.js';

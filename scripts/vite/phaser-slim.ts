@@ -8,7 +8,7 @@ import { build, type Plugin } from 'vite';
 const ENTRY = fileURLToPath(new URL('./phaser-slim-entry.js', import.meta.url));
 export const PHASER_SLIM = '\0phaser-slim';
 
-/** Phaser's own build flags; its sources ask for them with `typeof FLAG`. */
+/** Phaser's build flags, which its source code tests with `typeof FLAG`. */
 const FLAGS: Readonly<Record<string, boolean>> = {
   WEBGL_RENDERER: true,
   CANVAS_RENDERER: false,
@@ -18,43 +18,43 @@ const FLAGS: Readonly<Record<string, boolean>> = {
   PLUGIN_FBINSTANT: false,
 };
 
-/** Modules that Phaser's core names but the room never reaches; its own files by folder, without the extension. */
+/** Modules that Phaser's core imports but the rack room never uses, as paths without extensions. */
 const UNUSED: readonly RegExp[] = [
-  // Filters, each with a shader, and what steers them.
+  // Filters, their shaders and their controllers.
   /^renderer\/webgl\/renderNodes\/filters\/(?:BaseFilterShader|Filter\w*|ParallelFilters\w*)$/,
   /^filters\/(?!Controller$|index$)\w+$/,
-  // Drawing of tiles, point lights, layers of the GPU, shapes and textures that are drawn into.
+  // Renderers for tiles, point lights, GPU layers, shapes and dynamic textures.
   /^renderer\/webgl\/renderNodes\/(?:BatchHandler(?:PointLight|TileSprite)|DynamicTextureHandler|FillPath|FillTri|StrokePath)$/,
   /^renderer\/webgl\/renderNodes\/(?:submitter|texturer|transformer)\/\w*(?:GPULayer|Tile|TileSprite|MeshToQuad)$/,
-  // The shaders that are in use are named one by one.
+  // The shaders in use are imported individually.
   /^renderer\/webgl\/shaders\/index$/,
-  // Formats of textures: ours are painted.
+  // Texture formats. The game draws its own textures.
   /^textures\/parsers\/(?!index$|Canvas$|Image$)\w+$/,
   /^textures\/(?:Canvas|Dynamic)Texture$/,
   /^gameobjects\/tilesprite\/TileSprite$/,
   /^renderer\/snapshot\/\w+Snapshot$/,
-  // What moves by itself, listens by itself or tells of itself.
+  // Animation, input handling and the debug banner.
   /^animations\/(?:Animation|AnimationManager|AnimationState)$/,
   /^input\/InputManager$/,
   /^core\/DebugHeader$/,
-  // Mathematics and measures of objects.
+  // Math and geometry helpers.
   /^math\/(?:Euler|Hash\w*|Matrix3|Quaternion|RotateVec3|Vector4|random-data-generator\/RandomDataGenerator)$/,
   /^gameobjects\/components\/(?:GetBounds|PathFollower)$/,
 ];
 
-/** Stands for each of them: can be made, called, updated and destroyed, and does nothing. */
+/** The stub for unused modules. It can be constructed, called, updated and destroyed, and does nothing. */
 const NOTHING = 'module.exports = function () {}; module.exports.prototype = { update() {}, destroy() {} };';
 
-/** A piece of a source file and what shall stand there. */
+/** A source code fragment and its replacement. */
 type Edit = readonly [found: string, instead: string];
 
 /**
- * What Phaser does at its start although the room knows the answer or has no use for it: it tries that WebGL works, for which it
- * opens a context of its own besides the one in use, and how a 2D canvas mixes colours, for which it reads pixels back;
- * it asks for each format of compressed textures; and it makes a tile that nothing shows. It also waits for a shader program
- * right after ordering it unless the browser can tell when one is done: here the room says when it asks (`takeShaders`).
- * Its own textures are pictures in `data:` addresses and a style is written as an attribute, which strict servers forbid.
- * By the file's name without the extension.
+ * Patches to Phaser, keyed by file path without the extension.
+ *
+ * Most remove unnecessary startup work: a WebGL test that creates a second context, a blend mode test that
+ * reads back pixels, compressed texture detection and an unused tile sprite. Others stop Phaser from blocking
+ * on shader compilation, so the rack room can choose when to wait. The rest replace `data:` images and a
+ * style attribute, which a strict Content Security Policy blocks.
  */
 const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   'device/Features': [['testWebGL()', "(isUint8 = true, !!window['WebGLRenderingContext'])"]],
@@ -69,7 +69,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     ['if (!ext || !gl.getProgramParameter', 'if (ext && !gl.getProgramParameter'],
   ],
   'textures/TextureManager': [
-    // White, which is the only one of them that the room draws with.
+    // Make every built-in texture white, because the rack room uses only the white one.
     [
       'var image = new Image();',
       `var image = document.createElement('canvas');
@@ -84,8 +84,9 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
 };
 
 /**
- * Serves `import … from 'phaser'` with only the parts that the rack room uses. The stock bundle weighs 357 kB gzip and
- * does not tree-shake; this one is bundled from `phaser/src` once a process, the same for `vite` and `vite build`.
+ * Resolves `phaser` to a bundle with only the parts that the rack room uses. The standard bundle is 357 kB
+ * gzipped and cannot be tree-shaken. This one is built from `phaser/src` once per process, for both `vite`
+ * and `vite build`.
  */
 export function phaserSlim(): Plugin {
   let bundled: Promise<string> | null = null;
@@ -102,7 +103,7 @@ export function phaserSlim(): Plugin {
   };
 }
 
-/** The bundle from the cache folder if nothing that it is made of has changed; bundling takes some seconds. */
+/** Reuses the cached bundle if its inputs are unchanged, because bundling takes several seconds. */
 async function cachedBundle(): Promise<string> {
   const require = createRequire(import.meta.url);
   const packageFile = require.resolve('phaser/package.json');
@@ -120,7 +121,7 @@ async function cachedBundle(): Promise<string> {
   }
 }
 
-/** The slim bundle as one ES module. */
+/** Builds the slim bundle as a single ES module. */
 export async function bundlePhaser(): Promise<string> {
   const require = createRequire(import.meta.url);
   const source = join(dirname(require.resolve('phaser/package.json')), 'src');
@@ -143,10 +144,10 @@ export async function bundlePhaser(): Promise<string> {
     const [chunk] = each.output;
     return chunk.code;
   }
-  throw new Error('phaser-slim: the bundler gave no output');
+  throw new Error('phaser-slim: the bundler produced no output');
 }
 
-/** Finds `phaser/src/…`, puts the flags in, and empties what is not used. */
+/** Resolves `phaser/src/…` imports, substitutes the build flags and stubs out unused modules. */
 function phaserSources(source: string): Plugin {
   return {
     name: 'phaser-sources',
@@ -177,7 +178,7 @@ function isUnused(name: string): boolean {
 
 function edited(name: string, code: string): string {
   return (EDITS[name] ?? []).reduce((text, [found, instead]) => {
-    if (!text.includes(found)) throw new Error(`phaser-slim: ${name} has no ${found}`);
+    if (!text.includes(found)) throw new Error(`phaser-slim: ${name} does not contain ${found}`);
     return text.replace(found, instead);
   }, code);
 }

@@ -1,16 +1,18 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 
-/** Compiles `npx cluster-room` to JavaScript that needs nothing but Node and the folders `dist` and `levels` beside it. */
+/**
+ * Bundles `npx cluster-room` so that it runs on plain Node, with the `dist` and `levels` folders next to it.
+ */
 export default defineConfig({
   root: fileURLToPath(new URL('../..', import.meta.url)),
   publicDir: false,
-  // What is compiled for each kind of machine cannot be taken in.
+  // Native modules cannot be bundled.
   ssr: { noExternal: true, external: ['libsql'] },
   build: {
     ssr: true,
     target: 'node20',
-    // As deep as the sources, which look for those folders from where they are.
+    // The output must be at the same depth as the sources, which locate those folders by relative path.
     outDir: 'program',
     license: { fileName: 'licences.md' },
     rolldownOptions: {

@@ -1,15 +1,14 @@
 import type { Plugin } from 'vite';
 
-/** A piece of a package's source and what shall stand there. */
+/** A fragment of a package's source code and its replacement. */
 type Edit = readonly [found: string, instead: string];
 
 /**
- * What packages do that a server with `Content-Security-Policy: default-src 'self'` forbids, by the end of the file's name:
- * they write style sheets into the page, and try whether they may make code of text. Style sheets that are made as objects
- * are allowed.
+ * Patches for packages that violate `Content-Security-Policy: default-src 'self'` by injecting style elements
+ * or testing for `eval` support. Constructed style sheets are allowed. Keys are file path suffixes.
  */
 const EDITS: Readonly<Record<string, readonly Edit[]>> = {
-  // Its rule is in `src/ui/theme/base.css`.
+  // The CSS rule that this code would inject is in `src/ui/theme/base.css`.
   'interactions/usePress.mjs': [["if (!domRef || process.env.NODE_ENV === 'test') return;", 'return;']],
   'overlays/usePreventScroll.mjs': [
     ["let style = document.createElement('style');", 'let style = new CSSStyleSheet();'],
@@ -25,7 +24,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   'zod/v4/core/util.js': [['if (globalConfig.jitless) {', 'if (true) {']],
 };
 
-/** Has the built game keep to the strictest policy of a server. Fails when a package has changed what is edited here. */
+/** Makes the build work under a strict Content Security Policy. Fails if a patch no longer applies. */
 export function strictPolicy(): Plugin {
   const left = new Set(Object.keys(EDITS));
   return {
@@ -39,14 +38,14 @@ export function strictPolicy(): Plugin {
         if (name === undefined) return null;
         left.delete(name);
         return (EDITS[name] ?? []).reduce((text, [found, instead]) => {
-          if (!text.includes(found)) throw new Error(`strict-policy: ${name} has no ${found}`);
+          if (!text.includes(found)) throw new Error(`strict-policy: ${name} does not contain ${found}`);
           return text.replace(found, instead);
         }, code);
       },
     },
     buildEnd(error) {
       if (error === undefined && left.size > 0)
-        throw new Error(`strict-policy: the game has no ${[...left].join(', ')}`);
+        throw new Error(`strict-policy: the build does not include ${[...left].join(', ')}`);
     },
   };
 }

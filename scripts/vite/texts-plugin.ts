@@ -5,12 +5,12 @@ import { partOf, type TextPart } from '../../src/i18n/text-parts.ts';
 
 const MODULE = 'virtual:texts';
 const RESOLVED = '\0';
-/** Its end is the name of the chunk: `de-shell`. */
+/** The last path segment becomes the chunk name, such as `de-shell`. */
 const PART_MODULE = /^\0virtual:texts\/([a-z]+)-([a-z]+)$/;
 
 /**
- * The texts of all languages: `virtual:texts` knows how to fetch them, and each part of each language is a chunk of its own,
- * so that a screen waits for one file and not for twenty. Languages come from their list, so that none is named here.
+ * Provides `virtual:texts`, which loads translations for every configured language. Namespaces are grouped
+ * into one chunk per language and part, so a screen waits for one file instead of twenty.
  */
 export function textsPlugin(): Plugin {
   return {
@@ -29,7 +29,7 @@ export function textsPlugin(): Plugin {
   };
 }
 
-/** Which texts a module of the plugin holds; null for any other module. */
+/** Returns the language and part of a translation module, or null for any other module. */
 export function textsIn(moduleId: string): { readonly language: string; readonly part: string } | null {
   const [, language, part] = PART_MODULE.exec(moduleId) ?? [];
   return language === undefined || part === undefined ? null : { language, part };
@@ -55,6 +55,6 @@ function partModule(language: string, part: string): string {
 
 function fileOf(language: string, name: string): string {
   const url = new URL(`../../src/i18n/locales/${language}/${name}.json`, import.meta.url);
-  // Modules are named with slashes on every system.
+  // Module IDs use forward slashes on every platform.
   return fileURLToPath(url).replaceAll('\\', '/');
 }

@@ -7,39 +7,43 @@ const PATIENCE_MS = 10_000;
 /** An Ed25519 key: 32 bytes in base64url. */
 const KEY = /^[\w-]{43}$/;
 
-/** The key that the command line names, or that a class server says is its own. */
+/**
+ * Resolves `--key` to a public key, fetching it if the value is a class server URL. Null if the option is
+ * absent.
+ */
 export async function namedKey(option: string | undefined): Promise<Result<string | null, UsageError>> {
   if (option === undefined) return ok(null);
   if (KEY.test(option)) return ok(option);
-  const remedy = 'Write --key and the key, or the address of the class server that has held the exam.';
-  if (!/^https?:\/\//.test(option)) return err({ message: `${option} is no key.`, remedy });
+  const remedy = 'Set --key to a public key or to the URL of the class server that hosted the exam.';
+  if (!/^https?:\/\//.test(option)) return err({ message: `"${option}" is not a valid public key.`, remedy });
   try {
     const address = new URL('class/key', option.endsWith('/') ? option : `${option}/`);
     const response = await fetch(address, { signal: AbortSignal.timeout(PATIENCE_MS) });
     const { key } = (await response.json()) as { readonly key?: unknown };
     if (typeof key === 'string' && KEY.test(key)) return ok(key);
   } catch {
-    // Whatever answers there is no class server.
+    // Network errors and invalid responses are reported below.
   }
-  return err({ message: `No class server answers at ${option}.`, remedy });
+  return err({ message: `No class server was found at ${option}.`, remedy });
 }
 
-/** What a signature says: whether it holds, in words. */
+/** Verifies the evidence signature, against the expected key if there is one, and describes the result. */
 export function checkSignature(
   evidence: Evidence,
   named: string | null,
 ): { readonly isGood: boolean; readonly text: string } {
   if (evidence.version === 1) {
-    const text = 'none: the file shows what was done, and not by whom.';
+    const text = 'None. The file records the exam but does not prove who took it.';
     return { isGood: named === null, text };
   }
   const { key, value } = evidence.signature;
   if (!isSignedBy(key, value, signedText(evidence)))
-    return { isGood: false, text: 'wrong: the file was changed after it was signed.' };
-  if (named === null) return { isGood: true, text: `by key ${key}, which you have not named (--key).` };
+    return { isGood: false, text: 'Invalid. The file was modified after it was signed.' };
+  if (named === null)
+    return { isGood: true, text: `Signed with key ${key}. Use --key to verify the signer.` };
   return named === key
-    ? { isGood: true, text: 'by the key that you have named.' }
-    : { isGood: false, text: `by key ${key}, and not by the one that you have named.` };
+    ? { isGood: true, text: 'Signed with the key that you specified.' }
+    : { isGood: false, text: `Signed with key ${key}, which is not the key that you specified.` };
 }
 
 function isSignedBy(key: string, value: string, text: string): boolean {
@@ -47,7 +51,7 @@ function isSignedBy(key: string, value: string, text: string): boolean {
     const open = createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x: key }, format: 'jwk' });
     return verify(null, Buffer.from(text), open, Buffer.from(value, 'base64url'));
   } catch {
-    // What is no key has signed nothing.
+    // A malformed key counts as an invalid signature.
     return false;
   }
 }

@@ -24,7 +24,7 @@ function parseProxies(text: string): number | readonly string[] {
   const addresses = text.split(',').map((address) => address.trim());
   if (addresses.every(isProxyAddress)) return addresses;
   throw new InvalidArgumentError(
-    'Use the number of proxies, or their IP addresses or subnets separated by commas.',
+    'Specify the number of proxies, or a comma-separated list of their IP addresses or subnets.',
   );
 }
 
@@ -32,20 +32,20 @@ export function classCommand(invocation: Invocation): Command {
   const command = withStorageOptions(new Command('class'))
     .summary('start or maintain the class server')
     .description(
-      'Starts the class server. It needs no internet connection; see docs/server.md. If the data folder contains lti.json, learning platforms can launch levels on this server; see docs/lms.md.',
+      'Starts the class server. No internet connection is required. If the data folder contains lti.json, a learning management system (LMS) can launch levels on this server. For more information, see docs/server.md and docs/lms.md.',
     )
     .option('--port <number>', 'port to listen on', parsePort, 8080)
     .option('--host <address>', 'address to listen on (default: all network interfaces)')
     .addOption(
       new Option(
         '--trust-proxy [proxies]',
-        'read client addresses from X-Forwarded-For; takes the number of reverse proxies or their addresses',
+        'read client addresses from X-Forwarded-For; specify the number of reverse proxies or their addresses',
       )
         .preset('1')
         .argParser(parseProxies),
     )
     .addOption(
-      new Option('--log-level <level>', 'log detail; "info" includes every request')
+      new Option('--log-level <level>', 'logging level; "info" logs every request')
         .choices(['error', 'warn', 'info'])
         .default('warn'),
     )

@@ -27,7 +27,7 @@ export const restore = (file: string, options: StorageOptions, output: Output): 
   runTask(options, 'exclusive', output, async (database) => {
     await restoreBackup(database, dataFolderOf(options), file);
     const classes = await (await ClassStore.open(database)).classes();
-    return `Backup restored (classes and sittings: ${classes.length}). Sign in with the password that was valid when it was taken.`;
+    return `Backup restored (classes and exam sessions: ${classes.length}). Sign in with the password that was valid when the backup was created.`;
   });
 
 export const resetPassword = (options: StorageOptions, output: Output): Promise<number> =>

@@ -19,7 +19,7 @@ import { builtInLevels, loadLevel } from './load-level.ts';
 import { readLtiFile } from './lti-file.ts';
 import { exitCodes, type Output, reportUsage, type UsageError } from './output.ts';
 
-/** Everybody in the room has to reach it. */
+/** The default host, because every computer in the classroom must be able to connect. */
 const EVERYWHERE = '0.0.0.0';
 const SHUTDOWN_TIMEOUT_MS = 20_000;
 
@@ -29,7 +29,7 @@ export interface ClassOptions extends StorageOptions, Pick<HttpOptions, 'trustPr
   readonly open: boolean;
 }
 
-/** The addresses by which the computers of the room reach this one. */
+/** Returns the URLs at which other computers can reach this server. */
 function addressesOf(host: string, port: number): readonly string[] {
   const hosts =
     host === EVERYWHERE
@@ -41,13 +41,12 @@ function addressesOf(host: string, port: number): readonly string[] {
   return (hosts.length === 0 ? ['127.0.0.1'] : hosts).map((one) => `http://${one}:${port}/`);
 }
 
-/** A level of the course. */
 function courseLevel(id: string): CompiledLevel | null {
   const level = builtInLevels().includes(id) ? loadLevel(id) : null;
   return level?.ok === true ? level.value : null;
 }
 
-/** Why the port cannot be had; null when it is. */
+/** Starts listening. Returns null on success, or the reason for the failure. */
 async function listen({ app }: ClassServer, port: number, host: string): Promise<UsageError | null> {
   try {
     await app.listen({ port, host });
@@ -56,11 +55,17 @@ async function listen({ app }: ClassServer, port: number, host: string): Promise
     const { code } = error as NodeJS.ErrnoException;
     const reasons: Readonly<Record<string, UsageError>> = {
       EADDRINUSE: {
-        message: `Another program uses port ${port}.`,
-        remedy: 'End it, or choose another port: --port N.',
+        message: `Port ${port} is already in use by another program.`,
+        remedy: 'Close that program, or use --port to choose a different port.',
       },
-      EACCES: { message: `Port ${port} may not be used here.`, remedy: 'Choose one above 1023: --port N.' },
-      EADDRNOTAVAIL: { message: `${host} is no address of this computer.`, remedy: 'Leave out --host.' },
+      EACCES: {
+        message: `You do not have permission to use port ${port}.`,
+        remedy: 'Use --port to choose a port above 1023.',
+      },
+      EADDRNOTAVAIL: {
+        message: `The address ${host} is not assigned to this computer.`,
+        remedy: 'Omit --host to listen on all network interfaces.',
+      },
     };
     return (
       reasons[code ?? ''] ?? {
@@ -126,8 +131,8 @@ export async function serveClass(options: ClassOptions, output: Output): Promise
     closeOnSignals(server);
     const addresses = addressesOf(host, port);
     const instructorPage = `${addresses[0]}#/trainer`;
-    output.line(`For the class:   ${addresses.join('  or  ')}
-For the trainer: ${instructorPage}
+    output.line(`For trainees:    ${addresses.join('  or  ')}
+For instructors: ${instructorPage}
 ${signInText(server)}${lti.value === null ? '' : ltiStartupText(lti.value)}
 Classes are stored in ${options.postgres === undefined ? folder : 'PostgreSQL'}. Press Ctrl+C to stop the server.`);
     if (options.open) await open(instructorPage).catch(() => {});

@@ -1,7 +1,10 @@
 import { loadLevel } from './load-level.ts';
 import { levelErrorText } from './output.ts';
 
-/** A level folder, checked and compiled, as a player's browser gets it: JSON without the blunders. Throws with everything that is wrong: file, line, message and remedy. */
+/**
+ * Compiles a level folder to the JSON that the browser loads, which omits faulty runs. If the level is
+ * invalid, throws an error that lists every problem with its file, line and suggested fix.
+ */
 export function compiledText(folder: string): string {
   const level = loadLevel(folder);
   if (level.ok) {

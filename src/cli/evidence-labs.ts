@@ -24,32 +24,32 @@ export async function checkLab(
 ): Promise<CheckedLab | null> {
   const { id } = task;
   if (task.kind === 'item' || rooms[id] === undefined) return null;
-  const invalid = (reason: string): CheckedLab => ({ id, report: null, notes: [`Room ${id}: ${reason}`] });
+  const invalid = (reason: string): CheckedLab => ({ id, report: null, notes: [`Lab ${id}: ${reason}`] });
   const opened = await openAnySave(rooms[id], () => null);
-  if (!opened.ok) return invalid(`its run cannot be replayed: ${opened.error.code} ${opened.error.path}`);
+  if (!opened.ok) return invalid(`The run cannot be replayed: ${opened.error.code} ${opened.error.path}`);
   const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as
     | FirstSaveFile
     | SaveFile;
-  if (save.levelId !== id || save.seed !== task.seed) return invalid('the run belongs to a different task.');
-  if (opened.value.takenBack() > 0) return invalid('an action was undone, which exams do not allow.');
+  if (save.levelId !== id || save.seed !== task.seed) return invalid('The run belongs to a different task.');
+  if (opened.value.takenBack() > 0) return invalid('An action was undone, which is not allowed in an exam.');
   // A version 1 save contains only a log, so opening it has already replayed it.
   if (save.version === 1)
     return {
       id,
       report: opened.value.report(),
-      notes: [`Room ${id}: played under rules ${save.simVersion}.`],
+      notes: [`Lab ${id}: Played with rules version ${save.simVersion}.`],
     };
   const run = recordRun(save);
   if (!run.entries.every(({ actor }) => actor.startsWith('trainee')))
-    return invalid('somebody else has acted in it.');
+    return invalid('The run contains actions that the candidate did not perform.');
   const level = isTrusted ? save.level : await playedLevel(save, folder);
-  if (level === null) return invalid('its level does not match any known release.');
+  if (level === null) return invalid('The level does not match any known release.');
   const replayed = await replayRun(level, task.seed, run);
-  if (!replayed.ok) return invalid(`its run cannot be replayed: ${replayed.error.why}`);
+  if (!replayed.ok) return invalid(`The run cannot be replayed: ${replayed.error.why}`);
   const rules = segmentsOf(run)
     .map(({ simVersion }) => simVersion)
     .join(', then ');
-  const notes = replayed.value.base === null ? [] : [`Room ${id}: played under rules ${rules}.`];
+  const notes = replayed.value.base === null ? [] : [`Lab ${id}: Played with rules version ${rules}.`];
   return { id, report: replayed.value.report(), notes };
 }
 

@@ -24,7 +24,10 @@ export interface EvidenceOptions {
   readonly data?: string;
 }
 
-/** `evidence`: marks an exam again from its evidence, and checks its signature. Exit 0 it agrees, 1 it differs, 2 the file is damaged. */
+/**
+ * Runs `sim evidence`, which regrades an exam from its evidence file and verifies the signature. Returns 0 if
+ * verification succeeds, 1 if it fails, or 2 if the file is invalid.
+ */
 export async function evidence(path: string, options: EvidenceOptions, output: Output): Promise<number> {
   const named = await namedKey(options.key);
   if (!named.ok) return reportUsage(output, named.error);
@@ -57,17 +60,17 @@ export async function evidence(path: string, options: EvidenceOptions, output: O
     );
   for (const difference of differences) output.line(differenceText(difference));
   const agrees = differences.length === 0 && signature.isGood;
-  output.line(agrees ? 'The evidence agrees.' : 'The evidence differs.');
+  output.line(agrees ? 'Verification succeeded.' : 'Verification failed.');
   return agrees ? exitCodes.ok : exitCodes.notWon;
 }
 
-/** Reads a file of evidence; null when it is damaged, which has been said then. */
+/** Reads an evidence file. If it is invalid, reports the error and returns null. */
 function readEvidence(path: string, output: Output): Evidence | null {
   const refuse = (why: string) => {
-    output.error(`${path}: ${why}\n  Save the evidence again from the result of the exam.`);
+    output.error(`${path}: ${why}\n  Save the evidence file again from the exam results page.`);
     return null;
   };
-  if (!existsSync(path) || !statSync(path).isFile()) return refuse('There is no such file.');
+  if (!existsSync(path) || !statSync(path).isFile()) return refuse('The file was not found.');
   const text = readJsonText(path, jsonLimits.evidence);
   if (!text.ok) {
     reportLevelErrors(output, [text.error]);
@@ -77,17 +80,19 @@ function readEvidence(path: string, output: Output): Evidence | null {
   try {
     value = JSON.parse(text.value);
   } catch (error) {
-    return refuse(`This is no JSON: ${error instanceof Error ? error.message : error}`);
+    return refuse(`The file is not valid JSON: ${error instanceof Error ? error.message : error}`);
   }
   const shape = evidenceSchema.safeParse(value);
   if (!shape.success) {
     const [issue] = shape.error.issues;
-    return refuse(`This is no evidence of an exam: ${issue?.path.join('.')}: ${issue?.message}`);
+    return refuse(`This is not a valid evidence file: ${issue?.path.join('.')}: ${issue?.message}`);
   }
-  return isUndamaged(shape.data) ? shape.data : refuse('The file is damaged: its checksum does not fit.');
+  return isUndamaged(shape.data)
+    ? shape.data
+    : refuse('The file is damaged. Its checksum does not match its contents.');
 }
 
-/** Runs that belong to no task that was begun. */
+/** Finds runs that do not belong to a lab that the candidate started. */
 function strangeRooms({ rooms, sitting }: Evidence): readonly Difference[] {
   const begun = sitting.tasks.flatMap((task) =>
     task.kind === 'room' && task.begunAt !== null ? [task.id] : [],
@@ -103,35 +108,35 @@ function factsOf(read: Evidence, stock: Stock): readonly string[] {
     `Exam            ${exam?.text['en']?.title ?? read.exam.id}`,
     `Finished        ${new Date(read.finishedAt).toISOString()}, after ${Math.ceil((sitting.finishedAt ?? 0) / 60_000)} min`,
     `Number          ${numberOf(read)}`,
-    `Tasks           ${sitting.tasks.length - rooms} questions, ${rooms} rooms`,
+    `Tasks           ${sitting.tasks.length - rooms} questions, ${rooms} labs`,
     `Result          ${result.points} points, ${result.isPassed ? 'passed' : 'not passed'}`,
     ...heldFacts(read),
     ...(isOfThisStock(read, stock)
       ? []
-      : ['The questions of this release are others: the draw of the tasks is not checked.']),
+      : ['The task selection was not verified because this release has a different question bank.']),
   ];
 }
 
-/** What a class server says of an exam that it has held. */
+/** Formats the exam session details that a class server adds to the evidence. */
 function heldFacts(read: Evidence): readonly string[] {
   if (read.version === 1) return [];
   const { title, candidate, extraMinutes, countsLate, withdrawn } = read.held;
   return [
-    `Held            ${title}, for ${candidate}`,
+    `Exam session    ${title} (candidate: ${candidate})`,
     ...(extraMinutes === 0 ? [] : [`Extra time      ${extraMinutes} min`]),
-    ...(countsLate ? ['Late            what came after the end counts'] : []),
+    ...(countsLate ? ['Late work       Work received after the deadline was accepted.'] : []),
     ...(withdrawn.length === 0 ? [] : [`Withdrawn       ${withdrawn.join(', ')}`]),
   ];
 }
 
 function differenceText({ what, of }: Difference): string {
   const texts = {
-    exam: `There is no exam ${of} with these rules in this release.`,
-    item: `Question ${of}: its key is another one in this release.`,
-    tasks: `Task ${of}: the seed draws another one.`,
-    time: `Task ${of}: its time is after the end of the exam.`,
-    room: `Room ${of}: the run does not belong to the exam.`,
-    result: `Result: marked again it is ${of} points.`,
+    exam: `Exam ${of} is missing from this release or has different settings.`,
+    item: `Question ${of}: The answer key is different in this release.`,
+    tasks: `Task ${of}: The exam seed selects a different task.`,
+    time: `Task ${of}: The recorded time is after the exam ended.`,
+    room: `Lab ${of}: The run does not belong to this exam.`,
+    result: `Result: The recalculated score is ${of} points.`,
   } as const;
   return texts[what];
 }

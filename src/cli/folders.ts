@@ -5,7 +5,7 @@ import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { fileError } from './text-file.ts';
 
-/** A folder that does not exist is empty. */
+/** Treats a missing folder as empty. */
 function listFolder(folder: string): Result<readonly string[], LevelError> {
   try {
     return ok(readdirSync(folder).sort());
@@ -15,7 +15,10 @@ function listFolder(folder: string): Result<readonly string[], LevelError> {
   }
 }
 
-/** The sorted entries of a folder. If it cannot be read, there are none, and `skippedFilesIn` says why. */
+/**
+ * Returns a folder's sorted entries, or an empty list if it is unreadable. `findSkippedFiles` reports that
+ * error.
+ */
 export function namesIn(folder: string): readonly string[] {
   const names = listFolder(folder);
   return names.ok ? names.value : [];
@@ -32,7 +35,9 @@ export const yamlFilesIn = (folder: string): readonly string[] =>
     .sort((a, b) => Number(b.endsWith('.yaml')) - Number(a.endsWith('.yaml')))
     .map((name) => join(folder, name));
 
-/** Explains why files would go unnoticed: the folder is unreadable, or an editor has appended `.txt` to a wanted name. */
+/**
+ * Reports files that would be silently ignored because the folder is unreadable or an editor appended `.txt`.
+ */
 export function skippedFilesIn(folder: string, isWanted: (name: string) => boolean): readonly LevelError[] {
   const names = listFolder(folder);
   if (!names.ok) return [names.error];

@@ -4,37 +4,37 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
 
-/** Where the built game lies, seen from this file and from what the package is compiled to alike. */
+/** The build output folder. The relative path is the same from the sources and from the packaged program. */
 export const BUILT_GAME = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
-/** The strictest that the game keeps to. */
+/** The strictest policy that the game supports. */
 const POLICY = "default-src 'self'";
-/** Only this machine reaches it. */
+/** Accept local connections only. */
 const HOST = '127.0.0.1';
-/** What the page's head says, whichever release serves it. */
+/** Identifies a running instance of any release. */
 const TITLE = '<title>Cluster Room</title>';
 const PATIENCE_MS = 3000;
 
-/** Why there is no server. */
+/** The reason why the server did not start. */
 export type NoServer = 'alreadyRuns' | 'taken' | 'forbidden';
 
-/** The address of a port; what players keep belongs to it. */
+/** Returns the game's URL for a port. Browsers store progress separately for each port. */
 export const addressOf = (port: number): string => `http://${HOST}:${port}/`;
 
-/** Answers requests with the files of the built game. */
+/** Returns a request handler that serves the built game. */
 export function gameFiles() {
   return sirv(BUILT_GAME, {
-    // Looks at the folder with each request, so that a new build is there at once.
+    // Read the folder on every request, so that a new build is served immediately.
     dev: true,
     setHeaders: (response, path) => {
       response.setHeader('Content-Security-Policy', POLICY);
-      // Names of these files change with what is in them.
+      // Asset file names contain a content hash.
       const isLasting = path.startsWith('/assets/');
       response.setHeader('Cache-Control', isLasting ? 'max-age=31536000, immutable' : 'no-cache');
     },
   });
 }
 
-/** The same for a class: its page offers a way into the class. */
+/** Like `createGameFileHandler`, but marks the page so that it shows the links for joining a class. */
 export function classFiles() {
   const serveFile = gameFiles();
   return (request: IncomingMessage, response: ServerResponse): void => {
@@ -48,7 +48,10 @@ export function classFiles() {
   };
 }
 
-/** Serves the built game. Another port is never taken instead: medals and runs would seem lost there. */
+/**
+ * Serves the built game. Never falls back to another port, where the player's progress would appear to be
+ * lost.
+ */
 export async function serveGame(port: number): Promise<Server | NoServer> {
   const server = createServer(gameFiles());
   return new Promise((done, failed) => {

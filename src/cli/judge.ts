@@ -1,2 +1,2 @@
-// The process in which the class server lives through the logs of the desks.
+// Entry point of the child process in which the class server verifies runs by replaying their command logs.
 import '#server/judge';

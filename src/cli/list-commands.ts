@@ -4,7 +4,7 @@ import { english } from '#i18n/english';
 import { fieldsOf } from '#levels';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
 
-/** `commands`: every command with its fields and the place where the product has it. */
+/** Runs `sim commands`, which lists every command, its fields and where to find it in the interface. */
 export function listCommands({ json }: JsonOption, output: Output): number {
   const list = (Object.keys(commandSpecs) as CommandType[]).map((type) => {
     const spec = commandSpecs[type];

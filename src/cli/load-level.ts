@@ -8,30 +8,30 @@ import { pathIn } from './folders.ts';
 import type { UsageError } from './output.ts';
 import { readLevelFolder } from './yaml-source.ts';
 
-/** Why a level could not be loaded: the command line was wrong, or the level is. */
+/** A failure to load a level, caused by either an invalid argument or invalid level files. */
 export type LoadError =
   | { readonly kind: 'usage'; readonly error: UsageError }
   | { readonly kind: 'level'; readonly errors: readonly LevelError[] };
 
-/** The folder of the levels that come with the product. */
+/** The folder that contains the built-in levels. */
 export const levelsRoot = resolve(dirname(fileURLToPath(import.meta.url)), '../../levels');
 
-/** Ids of the built-in levels, in order. */
+/** Returns the sorted IDs of the built-in levels. */
 export function builtInLevels(): readonly string[] {
   return readdirSync(levelsRoot)
     .filter((name) => existsSync(join(levelsRoot, name, 'level.yaml')))
     .sort();
 }
 
-/** Finds a level by its id or by its folder. */
+/** Resolves a level ID or path to the level's folder. */
 export function levelFolder(idOrFolder: string): Result<string, UsageError> {
   const candidates = [join(levelsRoot, idOrFolder), resolve(idOrFolder)];
   if (/[/\\]|^\.+$/.test(idOrFolder)) candidates.reverse();
   const folder = candidates.find((path) => existsSync(path) && statSync(path).isDirectory());
   if (folder !== undefined) return ok(folder);
   return err({
-    message: `There is no level ${JSON.stringify(idOrFolder)}.`,
-    remedy: `Name a folder, or one of: ${builtInLevels().join(', ')}.`,
+    message: `The level ${JSON.stringify(idOrFolder)} was not found.`,
+    remedy: `Specify a level folder or one of these IDs: ${builtInLevels().join(', ')}.`,
   });
 }
 
@@ -45,7 +45,7 @@ export function loadLevel(idOrFolder: string): Result<ProvableLevel, LoadError> 
   ]);
   const compiled = compileParsedLevel(parsed);
   if (!compiled.ok) return err({ kind: 'level', errors: compiled.error });
-  // Among the built-in levels the folder is the address; a copy elsewhere may be called anything.
+  // A built-in level's ID must match its folder name. A copy elsewhere can have any folder name.
   const name = basename(folder.value);
   if (compiled.value.id === name || dirname(folder.value) !== levelsRoot) return compiled;
   const path: LevelPath = ['level', 'id'];

@@ -2,10 +2,13 @@ import { describeLevelError } from '#content';
 import { english } from '#i18n/english';
 import type { LevelError } from '#levels';
 
-/** Exit codes: won (or all is well), not won (or not proved), bad input. */
+/**
+ * Process exit codes. `notWon` also covers failed validation and other failures that are not caused by bad
+ * input.
+ */
 export const exitCodes = { ok: 0, notWon: 1, badInput: 2 } as const;
 
-/** Where a command writes. Tests hand in their own. */
+/** The destination for a command's output. Tests supply their own implementation. */
 export interface Output {
   line(text: string): void;
   error(text: string): void;
@@ -21,19 +24,19 @@ export interface JsonOption {
   readonly json?: boolean;
 }
 
-/** Reports wrong usage. */
+/** Prints a usage error and returns the exit code. */
 export function reportUsage(output: Output, { message, remedy }: UsageError): number {
   output.error(`${message}\n  ${remedy}`);
   return exitCodes.badInput;
 }
 
-/** Reports what is wrong with a level. */
+/** Prints errors in level or other content files and returns the exit code. */
 export function reportLevelErrors(output: Output, errors: readonly LevelError[]): number {
   for (const error of errors) output.error(levelErrorText(error));
   return exitCodes.badInput;
 }
 
-/** File, line, column, path, message and, on a line of its own, the remedy. */
+/** Formats an error as `file:line:column: path: message`, with the suggested fix on the next line. */
 export function levelErrorText(error: LevelError): string {
   const { message, remedy } = describeLevelError(error, english);
   const path = error.path === '' ? '' : ` ${error.path}:`;

@@ -28,7 +28,10 @@ export interface PlayOptions extends JsonOption {
   readonly until?: number;
 }
 
-/** `play`: runs a level with its solution, with a file of commands or with nobody at the keyboard, and prints the report. */
+/**
+ * Runs `sim play`, which plays a level with its reference solution, a command file or no input, and prints
+ * the report.
+ */
 export async function play(name: string | undefined, options: PlayOptions, output: Output): Promise<number> {
   const { from, seed } = options;
   if (name === undefined && from !== undefined) {
@@ -76,11 +79,14 @@ function chooseScript(
   return given.commands === undefined ? ok([]) : readScript(given.commands);
 }
 
-/** Reads a file of commands: the form of `solution.yaml`, or a plain list of steps or commands. */
+/** Reads a command file, either in `solution.yaml` format or as a plain list of steps or commands. */
 function readScript(path: string): Result<readonly ScriptedCommand[], LoadError> {
   if (!existsSync(path) || !statSync(path).isFile()) {
-    const remedy = 'Name a YAML file of the form of solution.yaml.';
-    return err({ kind: 'usage', error: { message: `There is no file ${JSON.stringify(path)}.`, remedy } });
+    const remedy = 'Specify a YAML file in the same format as solution.yaml.';
+    return err({
+      kind: 'usage',
+      error: { message: `The file ${JSON.stringify(path)} was not found.`, remedy },
+    });
   }
   const file = readYamlFile(path);
   if (file.problems.length > 0) return err({ kind: 'level', errors: file.problems });
@@ -92,7 +98,7 @@ function readScript(path: string): Result<readonly ScriptedCommand[], LoadError>
   return errors.list.length > 0 ? err({ kind: 'level', errors: errors.list }) : ok(steps);
 }
 
-/** A bare command stands for the step that gives it. */
+/** Normalizes a command file to `solution.yaml` format by wrapping each bare command in a step. */
 function asScript(value: unknown): unknown {
   if (Array.isArray(value)) return { steps: value.map(asStep) };
   const steps =
@@ -110,7 +116,7 @@ function jsonOf(session: Session, report: ScoreReport & { readonly spared: Spare
   return { outcome: report.outcome, seed: report.seed, hash: session.hash(), report, events: world.events };
 }
 
-/** Steps that were still to come when the run ended. */
+/** Returns the rejections for steps that were still pending when the run ended. */
 function tooLate(session: Session, script: readonly ScriptedCommand[], run: ScriptRun): ScriptRun['refused'] {
   if (session.frame().world.goal.outcome === 'running') return [];
   return script.slice(run.given).flatMap(({ command }, index) => {
@@ -124,7 +130,7 @@ function printRun(output: Output, session: Session, report: readonly string[], r
   output.line('');
   for (const line of report) output.line(line);
   for (const { step, command, verdict } of run.refused) {
-    output.line(`Step ${step}, ${command.type}, was refused: ${describeReason(verdict, english)}`);
+    output.line(`Step ${step} (${command.type}) was rejected: ${describeReason(verdict, english)}`);
   }
   output.line(`Hash            ${session.hash()}`);
 }

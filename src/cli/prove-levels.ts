@@ -7,7 +7,9 @@ import { builtInLevels, loadLevel } from './load-level.ts';
 import { exitCodes, type Output } from './output.ts';
 import { reportLoadError } from './play.ts';
 
-/** `levels`: checks every level, or those named, and proves the sound ones. */
+/**
+ * Runs `sim levels`, which compiles and validates the specified levels, or all built-in levels by default.
+ */
 export function proveLevels(levels: readonly string[], seeds: number | undefined, output: Output): number {
   const names = levels.length > 0 ? levels : builtInLevels();
   let code: number = exitCodes.ok;
@@ -15,11 +17,11 @@ export function proveLevels(levels: readonly string[], seeds: number | undefined
   return code;
 }
 
-/** How many cases these seeds draw; empty where each is the same. */
+/** Describes how many variant combinations the seeds select. Empty if the level has no variants. */
 function differentCases(level: CompiledLevel, seeds: number): string {
   if (level.twists === undefined) return '';
   const drawn = Array.from({ length: seeds }, (_, index) => dealLevel(level, index + 1).drawn?.join(' '));
-  return `which are ${new Set(drawn).size} different cases, `;
+  return `variant combinations: ${new Set(drawn).size}, `;
 }
 
 function proveOne(name: string, seeds: number, output: Output): number {
@@ -33,9 +35,9 @@ function proveOne(name: string, seeds: number, output: Output): number {
   const isProved = faults.length === 0;
   if (isProved) {
     output.line(
-      `${name}: proved. Solution wins on ${seeds} seeds, ${differentCases(level.value, seeds)}doing nothing loses, ${blunders.length} blunders get their verdict, ${objectives.length} objectives.`,
+      `${name}: Validation passed (seeds: ${seeds}, ${differentCases(level.value, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level, an idle run fails, and each faulty run produces its expected result.`,
     );
-  } else output.error(`${name}: not proved.`);
+  } else output.error(`${name}: Validation failed.`);
   for (const fault of faults) output.error(`  ${describeFinding(fault, english)}`);
   for (const remark of remarks) output.line(`  Note: ${describeFinding(remark, english)}`);
   return isProved ? exitCodes.ok : exitCodes.notWon;

@@ -8,11 +8,11 @@ import { builtInLevels, loadLevel } from './load-level.ts';
 import { type Output, reportLevelErrors, reportUsage } from './output.ts';
 import { readJsonText } from './text-file.ts';
 
-/** Opens a save of any release from a file; null when it was refused, which has been said then. */
+/** Opens a save file from any release. If it is invalid, reports the error and returns null. */
 export async function readSave(path: string, output: Output): Promise<Session | null> {
   if (!existsSync(path) || !statSync(path).isFile()) {
-    const remedy = 'Name a save that was exported from the game.';
-    reportUsage(output, { message: `There is no file ${JSON.stringify(path)}.`, remedy });
+    const remedy = 'Specify a save file that was exported from the game.';
+    reportUsage(output, { message: `The file ${JSON.stringify(path)} was not found.`, remedy });
     return null;
   }
   const text = readJsonText(path);

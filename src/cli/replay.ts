@@ -3,7 +3,10 @@ import { exitCodes, type JsonOption, type Output } from './output.ts';
 import { readSave } from './read-save.ts';
 import { reportLines } from './report-text.ts';
 
-/** `replay`: opens a save of any release and says how. Exit 0 when it opens, 2 when the save is no good. */
+/**
+ * Runs `sim replay`, which opens a save from any release and prints its report. Returns 2 if the save is
+ * invalid.
+ */
 export async function replay(path: string, { json }: JsonOption, output: Output): Promise<number> {
   const session = await readSave(path, output);
   if (session === null) return exitCodes.badInput;
@@ -29,6 +32,6 @@ export async function replay(path: string, { json }: JsonOption, output: Output)
 }
 
 function howOpened({ base }: Session): string {
-  if (base === null) return ', as in the save';
-  return `\nThe run was played under rules ${base.rules}; it goes on from there under rules ${base.world.simVersion}.`;
+  if (base === null) return ' (matches the save)';
+  return `\nThe run was played with rules version ${base.rules} and will continue with version ${base.world.simVersion}.`;
 }

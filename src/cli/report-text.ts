@@ -3,36 +3,35 @@ import { type DomainEvent, runEvents, type ScoreReport } from '#domain';
 import { english } from '#i18n/english';
 import type { SparedList } from '#session';
 
-/** `1:02:03` of simulated time since the start. */
+/** Formats elapsed simulated time as `1:02:03`. */
 export function clockText(ms: number): string {
   const total = Math.floor(ms / 1_000);
   const two = (value: number) => String(value).padStart(2, '0');
   return `${Math.floor(total / 3_600)}:${two(Math.floor(total / 60) % 60)}:${two(total % 60)}`;
 }
 
-/** Whole user-minutes, with one decimal where there is less than ten. */
+/** Rounds to whole user-minutes, or to one decimal place below ten. */
 function userMinutes(userMs: number): string {
   const minutes = userMs / 60_000;
   return minutes < 10 ? minutes.toFixed(1) : String(Math.round(minutes));
 }
 
-/** The report as people read it. */
 export function reportLines(report: ScoreReport): readonly string[] {
   const percent = (Math.floor(report.availability * 1_000_000) / 10_000).toFixed(4);
   const lines = [
-    `Outcome         ${report.outcome}, medal ${report.medal}`,
+    `Outcome         ${report.outcome} (medal: ${report.medal})`,
     `Ended           ${clockText(report.endedAtMs)} (seed ${report.seed})`,
-    `Lost            ${userMinutes(report.lostUserMs)} user-minutes`,
-    `Floor           ${report.floorUserMs === null ? 'unknown' : `${userMinutes(report.floorUserMs)} user-minutes`}`,
-    `Availability    ${percent} %, band ${report.slaBand}`,
+    `Downtime        ${userMinutes(report.lostUserMs)} user-minutes`,
+    `Par             ${report.floorUserMs === null ? 'unknown' : `${userMinutes(report.floorUserMs)} user-minutes`}`,
+    `Availability    ${percent}% (SLA band: ${report.slaBand})`,
     `Time at risk    ${clockText(report.timeAtRiskMs)}`,
-    ...(report.takenBack === undefined ? [] : [`Taken back      ${report.takenBack}`]),
+    ...(report.takenBack === undefined ? [] : [`Actions undone  ${report.takenBack}`]),
     'Objectives',
   ];
   for (const { id, metAtMs } of report.objectives) {
-    lines.push(`  ${metAtMs === null ? 'open   ' : clockText(metAtMs)}  ${id}`);
+    lines.push(`  ${metAtMs === null ? 'not met' : clockText(metAtMs)}  ${id}`);
   }
-  if (report.causes.length > 0) lines.push('Causes');
+  if (report.causes.length > 0) lines.push('Downtime by cause (user-minutes)');
   for (const { kind, cause, userMs, fromMs, toMs } of report.causes) {
     const from =
       cause.kind === 'fault' ? cause.fault : cause.kind === 'command' ? `command ${cause.seq}` : cause.kind;
@@ -42,7 +41,9 @@ export function reportLines(report: ScoreReport): readonly string[] {
   return lines;
 }
 
-/** What would have spared the minutes, as people read it; empty when nothing would. */
+/**
+ * Formats the downtime that would remain if each weakness had been fixed. Empty if no fix would have helped.
+ */
 export function sparedLines(spared: SparedList): readonly string[] {
   const lines = spared.map((one) => {
     const parts = one.weakness === 'all' ? one.parts : [one];
@@ -50,10 +51,10 @@ export function sparedLines(spared: SparedList): readonly string[] {
     const minutes = userMinutes(one.without * 60_000).padStart(6);
     return `  ${clockText(Math.max(0, one.since))}  ${minutes}  ${one.weakness === 'all' ? 'all: ' : ''}${what}`;
   });
-  return lines.length === 0 ? [] : ['Lost without what stood weak', ...lines];
+  return lines.length === 0 ? [] : ['Downtime if each weakness had been fixed (user-minutes)', ...lines];
 }
 
-/** The timeline as people read it, without what is only for machines. */
+/** Formats the run's events, except debug events. */
 export function timelineLines(events: readonly DomainEvent[]): readonly string[] {
   return runEvents(events)
     .filter((event) => event.severity !== 'debug')

@@ -58,7 +58,7 @@ function checkOptions(command: Command): void {
   for (const option of command.options) {
     const name = `--${option.name()}`;
     command.on(`option:${option.name()}`, (value?: string | null) => {
-      if (given.has(name)) command.error(`error: option '${name}' is given twice`);
+      if (given.has(name)) command.error(`error: option '${name}' cannot be specified more than once`);
       if (value?.startsWith('--')) command.error(`error: option '${option.flags}' argument missing`);
       given.add(name);
     });

@@ -12,7 +12,9 @@ const DEFAULT_PORT = 5173;
 
 function rootCommand(invocation: Invocation): Command {
   return new Command('cluster-room')
-    .description('Without a command, serves Cluster Room on this computer and opens the browser.')
+    .description(
+      'Starts Cluster Room on this computer and opens it in your browser, unless you specify a command.',
+    )
     .option('--port <number>', 'port to listen on; progress is stored per port', parsePort, DEFAULT_PORT)
     .option('--no-open', 'do not open the browser')
     .addCommand(classCommand(invocation))

@@ -27,8 +27,15 @@ export interface ScenarioOptions extends JsonOption {
   readonly trace?: boolean;
 }
 
-/** `scenario`: runs behaviour cases from YAML files or folders of them. Exit 0 all hold, 1 one does not, 2 a file is wrong. */
-export function scenario(paths: readonly string[], options: ScenarioOptions, output: Output): number {
+/**
+ * Runs `sim scenario` on YAML files or folders. Returns 0 if all test scenarios pass, 1 if any fails, or 2 if
+ * a file is invalid.
+ */
+export function runScenarioCommand(
+  paths: readonly string[],
+  options: ScenarioOptions,
+  output: Output,
+): number {
   const files = filesOf(paths);
   if (!files.ok) return reportUsage(output, files.error);
   const cases: ScenarioCase[] = [];
@@ -46,15 +53,15 @@ export function scenario(paths: readonly string[], options: ScenarioOptions, out
   if (about.length === 0) {
     const named = new Set(cases.flatMap(({ certification = [] }) => certification));
     return reportUsage(output, {
-      message: `No case is about ${JSON.stringify(objective)}.`,
-      remedy: `Objectives here: ${[...named].join(', ') || 'none'}.`,
+      message: `No scenario covers the exam objective ${JSON.stringify(objective)}.`,
+      remedy: `Available objectives: ${[...named].join(', ') || 'none'}.`,
     });
   }
   const chosen = only === undefined ? about : about.filter(({ id }) => id === only);
   if (chosen.length === 0) {
     return reportUsage(output, {
-      message: `No case is called ${JSON.stringify(only)}.`,
-      remedy: `Cases here: ${about.map(({ id }) => id).join(', ')}.`,
+      message: `The scenario ${JSON.stringify(only)} was not found.`,
+      remedy: `Available scenarios: ${about.map(({ id }) => id).join(', ')}.`,
     });
   }
   return report(
@@ -69,8 +76,8 @@ function filesOf(paths: readonly string[]): Result<readonly string[], UsageError
   for (const path of paths) {
     if (!existsSync(path)) {
       return err({
-        message: `There is no file ${JSON.stringify(path)}.`,
-        remedy: 'Name YAML files with cases, or folders of them.',
+        message: `The file or folder ${JSON.stringify(path)} was not found.`,
+        remedy: 'Specify YAML scenario files or folders that contain them.',
       });
     }
     if (statSync(path).isFile()) files.push(path);
@@ -83,10 +90,13 @@ function filesOf(paths: readonly string[]): Result<readonly string[], UsageError
       );
   }
   if (files.length > 0) return ok(files);
-  return err({ message: 'Which cases?', remedy: 'Write scenario FILE…, with files or folders of YAML.' });
+  return err({
+    message: 'No scenario files were found.',
+    remedy: 'Specify YAML scenario files or folders that contain them.',
+  });
 }
 
-/** The cases of one YAML file, or all that is wrong with it. */
+/** Reads the scenarios in a YAML file, or returns all of the file's errors. */
 export function readCases(path: string): Result<readonly ScenarioCase[], readonly LevelError[]> {
   const file = readYamlFile(path);
   if (file.problems.length > 0) return err(file.problems);
@@ -118,8 +128,8 @@ function failureLines({ step, wanted, was, atMs, events }: StepFailure): readonl
   const where = step === 0 ? 'given' : `step ${step}`;
   return [
     `${where} at ${spanText(atMs)}: ${JSON.stringify(wanted)}`,
-    `was: ${was}`,
-    ...(events.length === 0 ? [] : ['last events:', ...events.map((event) => `  ${eventText(event)}`)]),
+    `actual: ${was}`,
+    ...(events.length === 0 ? [] : ['recent events:', ...events.map((event) => `  ${eventText(event)}`)]),
   ];
 }
 

@@ -10,15 +10,15 @@ export function scormCommand(invocation: Invocation): Command {
     .summary('create a SCORM package')
     .description('Creates a SCORM package for a learning management system (LMS).')
     .usage('[options] <content>')
-    .argument('[content]', 'a level id, an exam id, or "course"')
+    .argument('[content]', 'a level ID, an exam ID, or "course"')
     .addOption(
-      new Option('--version [version]', 'SCORM version; on its own, show the program version')
+      new Option('--version [version]', 'SCORM version (shows the program version if used alone)')
         .choices(['1.2', '2004'])
         .default('1.2'),
     )
     .option(
       '--language <code>',
-      "language of the title in the LMS, en or de; the game uses each trainee's browser language",
+      "language of the title in the LMS (en or de); the game uses each trainee's browser language",
       'en',
     )
     .option('--out <file>', 'ZIP file to write (default: <content>-scorm-<version>.zip)')

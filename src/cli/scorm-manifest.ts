@@ -1,10 +1,10 @@
 import type { LmsPackage } from '#lms';
 
-/** What the learning platform is told of a package. */
+/** The package metadata that the LMS reads. */
 export interface Manifest extends Pick<LmsPackage, 'version'> {
   readonly id: string;
   readonly title: string;
-  /** Paths in the package; the first one is the page that is opened. */
+  /** File paths in the package. The first is the launch page. */
   readonly files: readonly string[];
 }
 
@@ -23,7 +23,7 @@ const SCHEMAS = {
   },
 } as const;
 
-/** The manifest of a package with one thing to open. */
+/** Generates `imsmanifest.xml` for a package with a single sharable content object (SCO). */
 export function manifestOf({ id, title, version, files }: Manifest): string {
   const { names, version: schemaVersion, type } = SCHEMAS[version];
   const [page = ''] = files;

@@ -16,17 +16,17 @@ export interface ScormOptions {
 }
 
 const PAGE = 'index.html';
-/** For editors, readers and visits without a network. */
+/** A package does not need WOFF fallback fonts, editor schemas, documentation or the service worker. */
 const NOT_PLAYED = /\.(?:woff|schema\.json|md)$|^offline-worker\.js$/;
 
 interface Content {
   readonly levels: readonly string[];
   readonly exam: string | null;
-  /** By language. */
+  /** Titles by language code. */
   readonly titles: Readonly<Record<string, string>>;
 }
 
-/** `scorm`: writes a level, the course or an exam as a package. */
+/** Runs `scorm`, which packages a level, an exam or the whole course. */
 export function writeScormPackage(name: string, options: ScormOptions, output: Output): number {
   const content = contentCalled(name);
   if (!content.ok) return reportUsage(output, content.error);
@@ -35,11 +35,14 @@ export function writeScormPackage(name: string, options: ScormOptions, output: O
   const title = Object.hasOwn(titles, language) ? titles[language] : undefined;
   if (title === undefined)
     return reportUsage(output, {
-      message: `There is no title in the language ${language}.`,
-      remedy: `Known here: ${Object.keys(titles).join(', ')}.`,
+      message: `The title is not available in the language "${language}".`,
+      remedy: `Available languages: ${Object.keys(titles).join(', ')}.`,
     });
   if (!existsSync(join(BUILT_GAME, PAGE)))
-    return reportUsage(output, { message: 'The game is not built yet.', remedy: 'Run npm run build first.' });
+    return reportUsage(output, {
+      message: 'The game has not been built yet.',
+      remedy: 'Run "npm run build" first.',
+    });
   const out = resolve(options.out ?? `${name}-scorm-${version}.zip`);
   const bytes = packageOf({ ...what, version }, { id: name, title });
   writeFileSync(out, bytes);
@@ -58,15 +61,15 @@ function contentCalled(name: string): Result<Content, UsageError> {
   if (exam !== undefined) return ok({ levels: [], exam: exam.id, titles: titlesOf(exam.text) });
   const known = ['course', ...levels, ...exams.map(({ id }) => id)];
   return err({
-    message: `There is no level and no exam ${JSON.stringify(name)}.`,
-    remedy: `Known here: ${known.join(', ')}.`,
+    message: `The level or exam ${JSON.stringify(name)} was not found.`,
+    remedy: `Specify one of the following: ${known.join(', ')}.`,
   });
 }
 
 const titlesOf = (texts: Readonly<Record<string, { readonly title: string }>>): Content['titles'] =>
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
-/** The built game with a manifest, and with a page that joins it to the system. */
+/** Zips the built game with a manifest and a launch page that connects to the LMS. */
 function packageOf(what: LmsPackage, { id, title }: { readonly id: string; readonly title: string }) {
   const others = what.levels.length === 1 ? builtInLevels().filter((level) => level !== what.levels[0]) : [];
   const paths = readdirSync(BUILT_GAME, { recursive: true, withFileTypes: true })
@@ -88,10 +91,10 @@ function packageOf(what: LmsPackage, { id, title }: { readonly id: string; reado
   });
 }
 
-/** The game's page, whose first module is the one that finds the system. */
+/** Returns the game's page with the LMS connection script inserted as its first module. */
 function pageOf(what: LmsPackage, paths: readonly string[]): string {
   const script = paths.find((path) => /^assets\/join-lms-[^/]*\.js$/.test(path));
-  if (script === undefined) throw new Error(`${BUILT_GAME} has no join-lms`);
+  if (script === undefined) throw new Error(`${BUILT_GAME} does not contain the join-lms script`);
   const data = JSON.stringify(what).replaceAll('"', '&quot;');
   return readFileSync(join(BUILT_GAME, PAGE), 'utf8')
     .replace('<html', `<html data-lms="${data}"`)

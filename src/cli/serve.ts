@@ -8,7 +8,7 @@ export interface ServeOptions {
   readonly open: boolean;
 }
 
-/** Serves the game until it is interrupted; gives the exit code when there is nothing to serve. */
+/** Starts the game server, which runs until it is interrupted. Returns the exit code. */
 export async function serve(options: ServeOptions, output: Output): Promise<number> {
   const { port } = options;
   const server = await serveGame(port);
@@ -16,21 +16,24 @@ export async function serve(options: ServeOptions, output: Output): Promise<numb
     return reportUsage(output, whyNot(server, port));
   output.line(
     server === 'alreadyRuns'
-      ? `Cluster Room runs already: ${addressOf(port)}`
-      : `Cluster Room: ${addressOf(port)}\nCtrl+C ends it.`,
+      ? `Cluster Room is already running at ${addressOf(port)}`
+      : `Cluster Room: ${addressOf(port)}\nPress Ctrl+C to stop the server.`,
   );
-  // Where there is no browser, the address is all that is needed.
+  // If no browser can be opened, the user can still use the printed URL.
   if (options.open) await open(addressOf(port)).catch(() => {});
   return exitCodes.ok;
 }
 
 function whyNot(reason: Exclude<NoServer, 'alreadyRuns'>, port: number) {
   if (reason === 'forbidden')
-    return { message: `Port ${port} may not be used here.`, remedy: 'Choose one above 1023: --port N.' };
+    return {
+      message: `You do not have permission to use port ${port}.`,
+      remedy: 'Use --port to choose a port above 1023.',
+    };
   return {
-    message: `Another program uses port ${port}.`,
-    remedy: `End it, or choose another port: --port ${port === LAST_PORT ? port - 1 : port + 1}.
-  Medals and runs belong to a port: those of ${port} are not seen there, but come back with it.
-  To take them along, export the progress in the settings and import it there.`,
+    message: `Port ${port} is already in use by another program.`,
+    remedy: `Close that program, or choose a different port, for example with --port ${port === LAST_PORT ? port - 1 : port + 1}.
+  Progress is stored separately for each port. Your medals and saves remain available on port ${port}.
+  To transfer them, export your progress from Settings, and then import it on the new port.`,
   };
 }

@@ -25,15 +25,15 @@ export function simCommand(invocation: Invocation): Command {
 function addRunCommands(sim: Command, invocation: Invocation): void {
   sim
     .command('play')
-    .description('Run a level, or resume a save, and print the report.')
-    .argument('[level]', 'level id or folder; required unless you use --from')
-    .addOption(new Option('--solution', "play the level's solution").conflicts('commands'))
+    .description('Play a level or resume a save, and then print the report.')
+    .argument('[level]', 'level ID or folder; required unless you use --from')
+    .addOption(new Option('--solution', "play the level's reference solution").conflicts('commands'))
     .option('--commands <file>', 'play the commands in a YAML file')
     .addOption(new Option('--from <save>', 'resume a save from any release').conflicts(['seed', 'solution']))
     .option('--seed <number>', 'random seed', integerBetween(0, 0xffffffff), 1)
     .option('--until <duration>', 'stop at this simulated time, such as 90m', parseDurationMs)
     .addOption(json())
-    .addHelpText('after', '\nExit codes: 0 won, 1 not won, 2 invalid input.')
+    .addHelpText('after', '\nExit codes: 0 = level completed, 1 = level not completed, 2 = invalid input.')
     .action(async (level: string | undefined, options: PlayOptions) => {
       const { play } = await import('./play.ts');
       invocation.exitCode = await play(level, options, invocation.output);
@@ -41,9 +41,9 @@ function addRunCommands(sim: Command, invocation: Invocation): void {
   sim
     .command('replay')
     .description('Replay a save and verify its hashes, or migrate it if the rules have changed.')
-    .argument('<file>', 'save from any release')
+    .argument('<file>', 'save file from any release')
     .addOption(json())
-    .addHelpText('after', '\nExit codes: 0 the save opens, 2 the save is invalid.')
+    .addHelpText('after', '\nExit codes: 0 = valid save, 2 = invalid save.')
     .action(async (file: string, options: JsonOption) => {
       const { replay } = await import('./replay.ts');
       invocation.exitCode = await replay(file, options, invocation.output);
@@ -56,10 +56,10 @@ function addRunCommands(sim: Command, invocation: Invocation): void {
     .option('--objective <id>', 'run only the scenarios for this exam objective')
     .option('--trace', 'print every event')
     .addOption(json())
-    .addHelpText('after', '\nExit codes: 0 all pass, 1 a scenario fails, 2 a file is invalid.')
+    .addHelpText('after', '\nExit codes: 0 = all scenarios passed, 1 = a scenario failed, 2 = invalid file.')
     .action(async (paths: string[], options: ScenarioOptions) => {
-      const { scenario } = await import('./scenario.ts');
-      invocation.exitCode = scenario(paths, options, invocation.output);
+      const { runScenarioCommand } = await import('./scenario.ts');
+      invocation.exitCode = runScenarioCommand(paths, options, invocation.output);
     });
 }
 
@@ -67,9 +67,9 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
   sim
     .command('levels')
     .description('Validate levels against the simulator.')
-    .argument('[levels...]', 'level ids or folders (default: all built-in levels)')
-    .option('--seeds <count>', 'number of seeds on which the solution must win', integerBetween(1, 9999))
-    .addHelpText('after', '\nExit codes: 0 all pass, 1 a level fails, 2 a file is invalid.')
+    .argument('[levels...]', 'level IDs or folders (default: all built-in levels)')
+    .option('--seeds <count>', 'number of seeds to test the reference solution with', integerBetween(1, 9999))
+    .addHelpText('after', '\nExit codes: 0 = all levels passed, 1 = a level failed, 2 = invalid file.')
     .action(async (levels: string[], { seeds }: { seeds?: number }) => {
       const { proveLevels } = await import('./prove-levels.ts');
       invocation.exitCode = proveLevels(levels, seeds, invocation.output);
@@ -80,7 +80,7 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
     .argument('[files...]', 'question files (default: all)')
     .option('--only <id>', 'validate only this question')
     .addOption(data())
-    .addHelpText('after', '\nExit codes: 0 all pass, 1 an answer key is wrong, 2 a file is invalid.')
+    .addHelpText('after', '\nExit codes: 0 = success, 1 = incorrect answer key, 2 = invalid file.')
     .action(async (files: string[], options: ItemsOptions) => {
       const { items } = await import('./items/items.ts');
       invocation.exitCode = items(files, options, invocation.output);
@@ -91,7 +91,10 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
     .argument('<file>', 'evidence file')
     .option('--key <key>', 'public key of the expected signer, or the URL of its class server')
     .addOption(data())
-    .addHelpText('after', '\nExit codes: 0 the evidence agrees, 1 it differs, 2 the file is damaged.')
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 = verification succeeded, 1 = verification failed, 2 = invalid file.',
+    )
     .action(async (file: string, options: EvidenceOptions) => {
       const { evidence } = await import('./evidence.ts');
       invocation.exitCode = await evidence(file, options, invocation.output);
@@ -111,7 +114,7 @@ function addReferenceCommands(sim: Command, invocation: Invocation): void {
     .command('coverage')
     .description('List the scenarios and tests that cover each fact.')
     .addOption(json())
-    .addHelpText('after', '\nExit codes: 0 every fact has a test or an exemption, 1 some have neither.')
+    .addHelpText('after', '\nExit codes: 0 = every fact is tested or exempt, 1 = coverage is incomplete.')
     .action(async (options: JsonOption) => {
       const { coverage } = await import('./coverage/coverage.ts');
       invocation.exitCode = coverage(options, invocation.output);

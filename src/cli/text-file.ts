@@ -4,7 +4,7 @@ import { decodeText, jsonLimits, nestingFault, sizeFault, type TextFault } from 
 import { err, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 
-/** The text of a file in whatever encoding it was saved. */
+/** Reads a text file in any supported encoding. */
 export function readTextFile(
   path: string,
   limits: Parameters<typeof sizeFault>[1],
@@ -23,7 +23,7 @@ export function fileError(path: string, code: LevelError['code'], params: LevelE
   return { file: shownPath(path), line: 1, column: 1, path: '', code, params };
 }
 
-/** The text of a file of JSON, a saved run without further words, which is small and flat enough to be opened. */
+/** Reads a JSON file as text and enforces size and nesting limits. The default limits are those for saves. */
 export function readJsonText(
   path: string,
   limits: Parameters<typeof sizeFault>[1] = jsonLimits.save,
@@ -35,7 +35,7 @@ export function readJsonText(
   return tooDeep === null ? text : refuse(tooDeep);
 }
 
-/** A path as people at the command line know it. */
+/** Formats a path with forward slashes, relative to the working directory if it is inside that directory. */
 export function shownPath(path: string): string {
   const shown = relative(process.cwd(), path) || path;
   return (shown.startsWith('..') ? path : shown).split(sep).join('/');

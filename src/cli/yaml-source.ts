@@ -5,13 +5,15 @@ import { yamlLimits } from '#files';
 import { namesIn, pathIn } from './folders.ts';
 import { readTextFile, shownPath } from './text-file.ts';
 
-/** Reads and parses one YAML file with names. */
+/** Reads and parses a YAML file, keeping source locations for error messages. */
 export function readYamlFile(path: string): YamlFile {
   const text = readTextFile(path, yamlLimits);
   return text.ok ? parseYaml(text.value, shownPath(path)) : unreadFile(shownPath(path), text.error);
 }
 
-/** Reads and parses the files of a level folder, and the presets that it names from the first of `presetFolders` that has them. */
+/**
+ * Parses the files in a level folder. Each preset is read from the first of `presetFolders` that contains it.
+ */
 export function readLevelFolder(folder: string, presetFolders: readonly string[]): ParsedLevel {
   const pathOf = (name: string): string => {
     if (!name.startsWith('presets/')) return join(folder, name);

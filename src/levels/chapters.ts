@@ -1,8 +1,7 @@
-/** Chapters of the course, in the order of the rows of its map. What a level is about decides, not when it was written. */
+/** The course chapters, in course map order. Levels are assigned to chapters by topic. */
 export const chapters = ['foundation', 'life', 'design', 'change', 'cases', 'call'] as const;
 
-/** A chapter of the course. */
 export type ChapterId = (typeof chapters)[number];
 
-/** Where a level stands that names no chapter. */
+/** The chapter for a level that does not specify one. */
 export const lastChapter = 'change' satisfies ChapterId;

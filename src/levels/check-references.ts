@@ -8,7 +8,9 @@ import { durationMs } from './units.ts';
 
 type Step = string | number;
 
-/** Checks everything that a schema cannot see: names that must exist, ports, places in the rack, order of objectives. */
+/**
+ * Checks rules that the schema cannot express: name references, ports, rack positions and objective order.
+ */
 export function checkReferences(level: LevelFile, errors: LevelErrors): void {
   const at = (...steps: Step[]): LevelPath => ['level', ...steps];
   checkNames(level, errors, at);
@@ -28,7 +30,7 @@ export function checkReferences(level: LevelFile, errors: LevelErrors): void {
 
 type At = (...steps: Step[]) => LevelPath;
 
-/** Reports a name that nothing bears; true when it is known. */
+/** Returns true if `name` is in `names`. Otherwise, reports an error and returns false. */
 function known(
   name: string,
   names: readonly string[],
@@ -81,7 +83,7 @@ function checkRackPlaces(level: LevelFile, errors: LevelErrors, at: At): void {
   }
 }
 
-/** The shape of a port of the level's hardware, or null when there is no such port. */
+/** Returns a port's connector type, or null if the level has no such port. */
 export function portKindOf(level: LevelFile, port: string): PortKind | null {
   const [deviceName = '', portName = ''] = port.split('/');
   const device = level.devices.find((candidate) => candidate.name === deviceName);
@@ -172,7 +174,10 @@ function checkDisksAndComputers(level: LevelFile, errors: LevelErrors, at: At): 
   checkDevice(level, level.directory.controller, ['domainController'], at('directory', 'controller'), errors);
 }
 
-/** Each part once, no domain controller among them, disks with arrays only, and room for the racks that stand already. */
+/**
+ * Checks that the parts shelf has no duplicates or domain controllers, that only storage arrays have disks,
+ * and that the installed devices fit the rack height.
+ */
 function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrors, at: At): void {
   if (shelf === undefined) return;
   const seen = new Set<string>();
@@ -240,7 +245,7 @@ function checkObjectives(level: LevelFile, errors: LevelErrors, at: At): void {
     for (const [place, other] of objective.after.entries()) {
       const path = at('objectives', index, 'after', place);
       if (!known(other, ids, 'objective', path, errors)) continue;
-      // Only backwards: so there can be no cycle and the list reads in the order of the work.
+      // An objective can depend only on earlier ones. This prevents cycles and keeps the list in task order.
       if (ids.indexOf(other) >= index) errors.add(path, 'objective.cycle', { name: objective.id, other });
     }
   }
@@ -254,10 +259,10 @@ function checkMoments(level: LevelFile, errors: LevelErrors): void {
   }
 }
 
-/** Shorter turns would keep the engine busy and nobody would see them. */
+/** Shorter phases would add simulation load without being visible to the player. */
 const SHORTEST_TURN = '1s';
 
-/** Only what a technician mends can come and go: nothing else could end it. */
+/** Only faults that a technician repairs can be intermittent, because nothing else would end the cycle. */
 function checkFlapping(
   { kind, flapping }: LevelFile['faults'][number],
   path: LevelPath,

@@ -8,7 +8,7 @@ type Issue = z.core.$ZodIssue;
 /** The core types cover schemas from both `zod` and `zod/mini`. */
 type Schema = z.core.$ZodType;
 
-/** Checks a value against a schema; on failure adds one error for each issue and gives null. */
+/** Parses a value with a schema. On failure, adds an error for each issue and returns null. */
 export function checkShape<S extends Schema>(
   schema: S,
   value: unknown,
@@ -23,14 +23,14 @@ export function checkShape<S extends Schema>(
     if (issue.code === 'unrecognized_keys') addUnknownKeys(issue, schema, value, base, errors, misspelt);
   }
   for (const issue of issues) {
-    // A key that was misspelt is not missing besides.
+    // Do not also report a misspelled key as missing.
     const isSaid = misspelt.has(issue.path.join('/')) && valueAt(value, issue.path) === undefined;
     if (issue.code !== 'unrecognized_keys' && !isSaid) addIssue(issue, value, base, errors);
   }
   return null;
 }
 
-/** What stands at a path of a plain value; undefined when there is nothing. */
+/** Returns the nested value at `path`, or undefined if there is none. */
 export function valueAt(value: unknown, path: readonly PropertyKey[]): unknown {
   let current: unknown = value;
   for (const step of path) {
@@ -62,7 +62,10 @@ function addIssue(issue: Issue, value: unknown, base: LevelPath, errors: LevelEr
   } else addWrongType(issue.code === 'invalid_type' ? issue.expected : issue.code, found, path, errors);
 }
 
-/** Numbers, yes and no, and text are easily taken for each other: then the message says how to write the one that is wanted. */
+/**
+ * Reports a type error. Numbers, booleans and strings are easily confused in YAML, so they get specific
+ * advice.
+ */
 function addWrongType(expected: string, found: unknown, path: LevelPath, errors: LevelErrors): void {
   const isText = typeof found === 'string';
   if ((isText || typeof found === 'number') && (expected === 'number' || expected === 'int'))
@@ -77,7 +80,7 @@ function stepsOf(issue: Issue): readonly (string | number)[] {
   return issue.path.map((step) => (typeof step === 'number' ? step : String(step)));
 }
 
-/** Reports keys that nothing knows, and notes which key each of them was probably meant to be. */
+/** Reports unknown keys and records the key that each one is probably a misspelling of. */
 function addUnknownKeys(
   issue: Extract<Issue, { code: 'unrecognized_keys' }>,
   schema: Schema,
@@ -105,13 +108,13 @@ function addNotOneOf(found: unknown, allowed: readonly string[], path: LevelPath
   else errors.add(path, 'value.notOneOfMeant', { ...params, meant });
 }
 
-/** Kinds that a predicate or a fault's target may have, by where it stands. */
+/** Returns the allowed `kind` values for the condition or fault target at `path`. */
 function unionKinds(path: readonly PropertyKey[]): readonly string[] {
   if (path.includes('target')) return kindsOf.target;
   return path.includes('steps') ? kindsOf.step : kindsOf.need;
 }
 
-/** Keys of the object schema at a path, following arrays, records, defaults and unions by the value's own kind. */
+/** Returns the keys that the schema allows at `path`. For unions, the value's `kind` selects the member. */
 function knownKeys(schema: Schema, path: readonly PropertyKey[], value: unknown): readonly string[] {
   let current: Schema | undefined = inner(schema, value);
   let at = value;
@@ -127,7 +130,7 @@ function knownKeys(schema: Schema, path: readonly PropertyKey[], value: unknown)
   return current instanceof z.core.$ZodObject ? Object.keys(current._zod.def.shape) : [];
 }
 
-/** The schema without default and optional wrappers; of a union the member whose kind the value has. */
+/** Removes default and optional wrappers. For a union, returns the member that matches the value's `kind`. */
 function inner(schema: Schema, value: unknown): Schema {
   if (schema instanceof z.core.$ZodDefault || schema instanceof z.core.$ZodOptional) {
     return inner(schema._zod.def.innerType, value);

@@ -8,10 +8,10 @@ import { everyFault, everyTrouble, twistsOf } from './twists.ts';
 /** Languages that every level must have. */
 export const requiredLanguages = ['en', 'de'] as const;
 
-/** Hint stages of an objective: a nudge, the way, the very steps. */
+/** Each objective has three hints: a nudge, the approach and the exact steps. */
 const HINT_STAGES = 3;
 
-/** Checks the texts of all languages against each other and against the objectives. */
+/** Checks that the text in each language is complete and matches the level's objectives. */
 export function checkTexts(
   sources: LevelSources,
   level: LevelFile,
@@ -65,7 +65,10 @@ function checkObjectiveTexts(
   }
 }
 
-/** The debrief tells what was drawn: each twist has its sentence. Tickets belong to something that fails. */
+/**
+ * Checks that each variant has debrief text and that each ticket refers to a fault, colleague action or
+ * variant that causes one.
+ */
 function checkTwistTexts(
   language: string,
   { twists = {}, tickets = {} }: LevelText,
@@ -88,7 +91,7 @@ function checkTwistTexts(
     if (!ids.includes(id)) errors.add(['text', language, 'twists', id], 'text.twistExtra', { id });
 }
 
-/** The debrief tells of each tempting answer: it has its sentence in each language. */
+/** Checks that each faulty run marked `tempting` has debrief text in every language. */
 export function checkTemptingTexts(
   texts: Readonly<Record<string, LevelText>>,
   answers: readonly WrongAnswer[],
@@ -100,7 +103,7 @@ export function checkTemptingTexts(
         errors.add(['text', language, 'tempting'], 'text.tempting', { language, id });
 }
 
-/** Names of the run that a text leaves open, `{hit:power-loss|the dead node}`, are those of a fault of the level. */
+/** Checks that placeholders such as `{hit:power-loss|the failed node}` refer to a fault in the level. */
 function checkLeftOpen(language: string, text: LevelText, level: LevelFile, errors: LevelErrors): void {
   const ids = everyFault(level).map(({ fault }) => fault.id);
   for (const [, name = ''] of JSON.stringify(text).matchAll(/\{(?:hit|taker):([^|}]*)/g))

@@ -26,7 +26,9 @@ import { blundersSchema, scriptSchema } from './script-schema.ts';
 import { checkTwistNames } from './twists.ts';
 import { durationMs, sizeMb, timeOfDayMs, weekdayMs } from './units.ts';
 
-/** Checks the files of a level and makes them playable. Either a whole level or all that is wrong; never half of one. */
+/**
+ * Checks and compiles a level's files. Returns either a complete level or all errors, never a partial level.
+ */
 export function compileLevel(
   sources: LevelSources,
   locate: Locate,
@@ -81,7 +83,7 @@ export function compileLevel(
   });
 }
 
-/** The presets' steps, then the level's own; an error in a preset is placed in its file. */
+/** Compiles the preset steps, followed by the level's own. Errors in a preset point to the preset's file. */
 function compilePast({ past }: LevelFile, sources: LevelSources, errors: LevelErrors): LevelPast | null {
   if (past === undefined) return null;
   const before = past.presets.flatMap((name, index) => {
@@ -133,7 +135,7 @@ function toDisk({
   return { array, number, sizeMb: sizeMb(size), ...kind };
 }
 
-/** `exchangePrepared` is short for both steps (E-39b). */
+/** `exchangePrepared` is shorthand for both ForestPrep and DomainPrep (E-39b). */
 function toDirectory({
   exchangePrepared,
   controller,

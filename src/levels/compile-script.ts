@@ -7,7 +7,7 @@ import { durationMs } from './units.ts';
 
 type Steps = ScriptFile['steps'];
 
-/** Steps as the session plays them; each command is checked against the registry. */
+/** Compiles YAML steps to scripted commands, checking each command against the registry. */
 export function compileSteps(steps: Steps, base: LevelPath, errors: LevelErrors): readonly ScriptedCommand[] {
   const compiled: ScriptedCommand[] = [];
   for (const [index, step] of steps.entries()) {
@@ -26,7 +26,7 @@ export function compileSteps(steps: Steps, base: LevelPath, errors: LevelErrors)
   return compiled;
 }
 
-/** The command, or null when what is wrong with it has been reported. */
+/** Parses a command. If it is invalid, reports the error and returns null. */
 export function checkCommand(value: unknown, base: LevelPath, errors: LevelErrors): Command | null {
   const parsed = parseCommand(value);
   if (parsed.ok) return parsed.value;
@@ -36,7 +36,7 @@ export function checkCommand(value: unknown, base: LevelPath, errors: LevelError
   return null;
 }
 
-/** Blunders as scripts made from the solution's. */
+/** Builds the script for each faulty run by modifying the reference solution. */
 export function compileBlunders(
   file: BlundersFile,
   solution: readonly ScriptedCommand[],
@@ -64,7 +64,7 @@ export function compileBlunders(
   });
 }
 
-/** Reports a name that is not among these. */
+/** Reports an error if `name` is not in `names`. */
 export function checkName(
   name: string,
   names: readonly string[],
@@ -78,7 +78,7 @@ export function checkName(
   else errors.add(path, 'name.unknownMeant', { name, what, meant });
 }
 
-/** The solution with steps left out and others put in after the last bearer of a name. */
+/** Removes and inserts solution steps. If several steps share a name, insertions follow the last one. */
 function weave(
   solution: readonly ScriptedCommand[],
   leaveOut: readonly string[],

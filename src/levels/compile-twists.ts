@@ -8,7 +8,7 @@ import { durationMs } from './units.ts';
 
 type Fault = LevelFile['faults'][number];
 
-/** What a seed draws from; null where nothing is drawn. */
+/** Compiles the pools from which the seed selects variants. Returns null if the level has none. */
 export function compileTwists({ twists }: LevelFile, errors: LevelErrors): readonly TwistPool[] | null {
   if (twists === undefined) return null;
   return twists.map(({ draw, from }, pool) => ({
@@ -25,7 +25,7 @@ export function compileTwists({ twists }: LevelFile, errors: LevelErrors): reado
   }));
 }
 
-/** The field with the deeds of colleagues. It is absent without any, so such a level keeps its hash. */
+/** Compiles the `colleagues` field. It is omitted when empty, so that existing level hashes do not change. */
 export function compileColleagues(
   written: LevelFile['colleagues'],
   base: LevelPath,
@@ -38,7 +38,7 @@ export function compileColleagues(
   return colleagues.length === 0 ? {} : { colleagues };
 }
 
-/** A fault as the engine schedules it. */
+/** Converts a YAML fault to the engine's scheduled fault format. */
 export function toFault({ id, kind, target, flapping, ...moment }: Fault): WorldSetup['faults'][number] {
   return {
     id: `fault:${id}`,

@@ -5,101 +5,110 @@ import type { LevelText } from './text-schema.ts';
 /** A level that passed every check and can be played. */
 export interface CompiledLevel {
   readonly id: string;
-  /** Hash of what decides a run: a save names it, so that a changed level is noticed. Texts and solution do not count. */
+  /**
+   * A hash of everything that determines a run, excluding text and the solution. Saves store it to detect
+   * changes.
+   */
   readonly hash: string;
   readonly setup: WorldSetup;
-  /** Hours of service over which availability is counted. */
+  /** The service period over which availability is calculated. */
   readonly horizonMs: number;
-  /** The consoles that the level allows, in the order of menus. */
+  /** The available consoles, in menu order. */
   readonly tools: readonly ConsoleId[];
   readonly objectives: readonly LevelObjective[];
   readonly certification: readonly string[];
-  /** A test of skill: nothing can be taken back and no coach helps. */
+  /** Marks a skills test, which disables undo and the coach. */
   readonly isTest?: true;
-  /** Whether the coach is there from the start, or the room asks for it; absent: it waits in the menu. */
+  /**
+   * Whether the coach starts automatically or is offered at the start. If absent, it is available from the
+   * menu.
+   */
   readonly coach?: 'on' | 'offered';
-  /** What "At risk" knows; absent: everything. */
+  /** How much the "At risk" indicator reports. Defaults to full monitoring. */
   readonly monitoring?: Monitoring;
   readonly reference: readonly ScriptedCommand[];
-  /** Wrong answers that suggest themselves, for the debrief; absent where the level names none. */
+  /** Plausible mistakes that the debrief explains. Absent if the level defines none. */
   readonly tempting?: readonly WrongAnswer[];
-  /** What was done before instant 0; null = nothing was. */
+  /** The setup steps that run before time 0, or null if there are none. */
   readonly past: LevelPast | null;
-  /** What a seed draws from; absent where each seed is the same case, and where it has drawn. */
+  /** The variant pools. Absent if the level has no variants or has already been instantiated for a seed. */
   readonly twists?: readonly TwistPool[];
-  /** The twists that the seed has drawn. */
+  /** The IDs of the variants that the seed selected. */
   readonly drawn?: readonly string[];
-  /** For those of them that have no past: the fault or deed with which they come about. */
+  /** Maps each selected variant without setup steps to the fault or colleague action that triggers it. */
   readonly brings?: Readonly<Record<string, string>>;
-  /** Texts by language. */
+  /** Level text, keyed by language code. */
   readonly texts: Readonly<Record<string, LevelText>>;
 }
 
-/** What the trainee is shown of an objective besides its state; what decides the run is in the setup. */
+/** Display data for an objective. Its completion condition is in the level's `setup`. */
 export interface LevelObjective {
   readonly id: string;
-  /** The number of hint stages that its texts have. */
+  /** The number of hints. */
   readonly hints: number;
-  /** What leads there, in order; absent where the objective is a step by itself. */
+  /** The ordered checklist for the objective. Absent for a single-step objective. */
   readonly steps?: readonly LevelStep[];
 }
 
-/** Something on the way to an objective that ticks itself. */
+/** An item in an objective's checklist, checked off automatically when its condition is met. */
 export interface LevelStep {
   readonly id: string;
   readonly need: Need;
 }
 
-/** Commands that were given before the level began; they begin at `-lengthMs`. */
+/** Commands that run before the level starts, beginning at time `-lengthMs`. */
 export interface LevelPast {
   readonly steps: readonly ScriptedCommand[];
   readonly lengthMs: number;
 }
 
-/** Twists of which a run has so many. */
+/** A set of variants from which each run selects `draw`. */
 export interface TwistPool {
   readonly draw: number;
   readonly from: readonly Twist[];
 }
 
-/** What is so in one run and not in another: done before the trainee came, or failing while he is there. */
+/** A version of a level that the seed can select. It adds setup steps, faults or colleague actions. */
 export interface Twist extends Pick<WorldSetup, 'faults' | 'colleagues'> {
   readonly id: string;
   readonly past: readonly ScriptedCommand[];
 }
 
-/** A level with what only its proof needs; a player's browser does not get that. */
+/** A compiled level including its faulty runs, which are used for validation and not sent to the browser. */
 export interface ProvableLevel extends CompiledLevel {
   readonly blunders: readonly Blunder[];
 }
 
-/** A command of a script: given as soon as what it waits for is true. */
+/** A script step. Its command is submitted as soon as its wait conditions are met. */
 export interface ScriptedCommand {
-  /** Word by which blunders refer to the step; empty when they do not. */
+  /** The name that faulty runs use to refer to this step. Empty if the step is unnamed. */
   readonly name: string;
-  /** The twist without which the step is left out; absent: it is always given. */
+  /** Limits the step to runs with this variant. */
   readonly for?: string;
-  /** Ms after the one before; 0 = at once. */
+  /** The delay after the previous step. */
   readonly waitMs: number;
-  /** Wait until the command is allowed, at most this long; then a refusal is final. */
+  /** The maximum time to wait for the command to be allowed. After that, a rejection is final. */
   readonly patienceMs: number;
   /** Wait until this objective is met. */
   readonly untilObjective: string | null;
-  /** Wait until this fault has struck, or this colleague has acted; absent: for none. */
+  /** Wait until this fault or colleague action has occurred. */
   readonly untilFault?: string;
-  /** Names in it may be `{hit}` (what the newest fault hit) and `{survivor}` (the other node): known only when it struck. */
+  /**
+   * Can contain `{hit}` (the latest fault's target) and `{survivor}` (the other node), which resolve at run
+   * time.
+   */
   readonly command: Command;
 }
 
-/** A run with a mistake in it. */
+/** A script that contains a deliberate mistake. */
 export interface WrongAnswer {
   readonly id: string;
-  /** The twist without which nobody can make it. */
+  /** The variant to which this mistake applies. */
   readonly for?: string;
   readonly script: readonly ScriptedCommand[];
 }
 
-/** Such a run, and how it must end. */
+/** A scripted mistake and its expected result. */
 export interface Blunder extends WrongAnswer {
   readonly expect: {
     readonly outcome: 'won' | 'lost';
@@ -110,13 +119,13 @@ export interface Blunder extends WrongAnswer {
   };
 }
 
-/** The parsed files of a level folder, not yet checked. Absent files are undefined. */
+/** The parsed but unchecked files of a level folder. Missing files are undefined. */
 export interface LevelSources {
   readonly level: unknown;
   readonly solution: unknown;
   readonly blunders: unknown;
-  /** The scripts of `levels/presets` that the level names, by name. */
+  /** The scripts from `levels/presets` that the level uses, by name. */
   readonly presets?: Readonly<Record<string, unknown>>;
-  /** By language. */
+  /** The text files, keyed by language code. */
   readonly text: Readonly<Record<string, unknown>>;
 }

@@ -1,6 +1,6 @@
 /**
- * Every console, as levels name them in `tools`; each is also the name of the console's folder. `src/consoles/consoles.ts`
- * says what each of them is.
+ * The console IDs that a level can list in `tools`. Each is also the console's folder name. The consoles are
+ * defined in `src/consoles/consoles.ts`.
  */
 export const consoleIds = [
   'cluster-administrator',
@@ -28,5 +28,4 @@ export const consoleIds = [
   'goexchange-setup',
 ] as const;
 
-/** The id of a console. */
 export type ConsoleId = (typeof consoleIds)[number];

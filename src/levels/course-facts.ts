@@ -1,4 +1,4 @@
-/** What levels train, as the course map names it. */
+/** The skills that levels teach, as shown on the course map. */
 export const skills = [
   'cabling',
   'storage',
@@ -14,15 +14,14 @@ export const skills = [
   'balancing',
 ] as const;
 
-/** Something that a level trains. */
 export type Skill = (typeof skills)[number];
 
-/** What the course map says of a level besides its texts. It decides nothing in the run. */
+/** Level metadata for the course map. It does not affect a run. */
 export interface CourseFacts {
-  /** How long it takes somebody who plays it for the first time, about. */
+  /** The approximate duration of a first playthrough. */
   readonly minutes: number;
   readonly difficulty: 1 | 2 | 3;
   readonly skills: readonly Skill[];
-  /** Levels that one should have won before. */
+  /** The IDs of the levels that the player should complete first. */
   readonly buildsOn: readonly string[];
 }

@@ -6,13 +6,19 @@ type StepNeed = NonNullable<LevelFile['objectives'][number]['steps']>[number]['n
 type Fault = LevelFile['faults'][number];
 type Target = Fault['target'];
 
-/** A name as it is spelt where it was given; one that nothing bears stays as it is and is reported later. */
+/**
+ * Returns a function that restores a name's declared case. Unknown names are left unchanged and reported
+ * later.
+ */
 function spelling(names: readonly string[]): Spell {
   const known = new Map(names.map((name) => [name.toLowerCase(), name]));
   return (name) => known.get(name.toLowerCase()) ?? name;
 }
 
-/** The level with each machine and port called as it was declared: neither Windows nor a person minds their letter case. */
+/**
+ * Rewrites device, computer and port references to their declared case. As in Windows, names are
+ * case-insensitive.
+ */
 export function withDeclaredNames(level: LevelFile): LevelFile {
   const device = spelling(level.devices.map(({ name }) => name));
   const computer = spelling(level.computers.map(({ name }) => name));

@@ -1,15 +1,17 @@
 import type { DeviceKind, Listing, PartPort, ShelfCard } from '#domain';
 
-/** What every device of one model has in common. Its drawing bears the same port names. */
+/** The properties shared by all devices of a model. The model's drawing uses the same port names. */
 export interface DeviceModel {
   readonly deviceKind: DeviceKind;
   readonly heightUnits: number;
   readonly ports: readonly PartPort[];
-  /** Has its own way out of the room: the wall feed of a power strip or of a UPS. */
+  /** Whether the device has its own external connection, such as the wall outlet of a power strip or UPS. */
   readonly uplink: boolean;
-  /** On the list of cluster hardware (L-49); absent = as part of a cluster solution. */
+  /**
+   * Its status on the hardware compatibility list (L-49). Defaults to listed as part of a cluster solution.
+   */
   readonly listing?: Listing;
-  /** PCI slots for cards; absent = none to be got at. */
+  /** The number of accessible PCI slots. Defaults to none. */
   readonly slots?: number;
 }
 
@@ -19,7 +21,7 @@ const port = (name: string, portKind: PartPort['portKind'], label = name.toUpper
   label,
 });
 
-/** `prefix1` to `prefix<count>`. */
+/** Creates ports named `<prefix>1` through `<prefix><count>`. */
 function row(
   prefix: string,
   count: number,
@@ -36,7 +38,7 @@ const twoSupplies = row('psu', 2, 'inlet', 'PSU');
 const oneSupply = row('psu', 1, 'inlet', 'PSU');
 const fibreControllers = [port('a0', 'fc'), port('a1', 'fc'), port('b0', 'fc'), port('b1', 'fc')];
 
-/** Every model that a level can put into a rack, by the key of its drawing. */
+/** The device models that a level can install, keyed by drawing name. */
 export const deviceModels = {
   'server-2u': {
     deviceKind: 'server',
@@ -50,7 +52,7 @@ export const deviceModels = {
     uplink: false,
     ports: [...networkCards, port('scsi1', 'scsi'), ...twoSupplies],
   },
-  // Two supplies, one network adapter on the board, and slots for whatever else it is to have (L-50, L-51).
+  // Two power supplies, one onboard network adapter and slots for additional cards (L-50, L-51).
   'server-2u-pci': {
     deviceKind: 'server',
     heightUnits: 2,
@@ -82,7 +84,7 @@ export const deviceModels = {
     uplink: false,
     ports: [...row('', 8, 'fc', ''), ...oneSupply],
   },
-  // A loop in a box: whatever is plugged into it shares one arbitrated loop (T-16).
+  // All devices connected to the hub share one arbitrated loop (T-16).
   'fc-hub-8': {
     deviceKind: 'fcHub',
     heightUnits: 1,
@@ -101,7 +103,7 @@ export const deviceModels = {
     uplink: false,
     ports: [port('a0', 'scsi'), port('b0', 'scsi'), ...twoSupplies],
   },
-  // Looks the same and holds as much; nobody has tested it in a cluster.
+  // Has the same appearance and capacity as the SCSI array, but is not certified for clusters.
   'storage-array-basic': {
     deviceKind: 'storageArray',
     heightUnits: 3,
@@ -109,7 +111,7 @@ export const deviceModels = {
     listing: 'alone',
     ports: [port('a0', 'scsi'), port('b0', 'scsi'), ...twoSupplies],
   },
-  // Disks over an ordinary LAN, one port for each controller (T-18).
+  // Provides disks over a standard LAN, with one port per controller (T-18).
   'storage-array-iscsi': {
     deviceKind: 'storageArray',
     heightUnits: 3,
@@ -125,24 +127,21 @@ export const deviceModels = {
   'ups-2u': { deviceKind: 'ups', heightUnits: 2, uplink: true, ports: row('out', 6, 'outlet', 'OUT') },
 } as const satisfies Readonly<Record<string, DeviceModel>>;
 
-/** The key of a model. */
 export type DeviceModelName = keyof typeof deviceModels;
 
-/** The model with this key, or undefined. */
 export function deviceModel(name: string): DeviceModel | undefined {
   return Object.hasOwn(deviceModels, name) ? deviceModels[name as DeviceModelName] : undefined;
 }
 
 type CardModel = Omit<ShelfCard, 'card' | 'left'>;
 
-/** Every card that a level can put on the shelf. */
+/** The expansion cards that a level can offer on the parts shelf. */
 export const cardModels = {
   network: { portKind: 'rj45', prefix: 'nic', listing: 'cluster' },
   scsi: { portKind: 'scsi', prefix: 'scsi', listing: 'cluster' },
-  // Its write-back cache would stay behind in the node that fails (L-37).
+  // Not supported in clusters: data in its write-back cache would be stranded on the failed node (L-37).
   'scsi-raid': { portKind: 'scsi', prefix: 'scsi', listing: 'none' },
   hba: { portKind: 'fc', prefix: 'hba', listing: 'cluster' },
 } as const satisfies Readonly<Record<string, CardModel>>;
 
-/** The key of a card. */
 export type CardModelName = keyof typeof cardModels;

@@ -1,4 +1,4 @@
-/** What examinations ask for, by the ids of `exams/objectives.yaml`, which says it in words. */
+/** The exam objective IDs. Their descriptions are in `exams/objectives.yaml`. */
 export const examObjectives = [
   '70-293.plan-clusters',
   '70-293.plan-balancing',
@@ -16,5 +16,5 @@ export const examObjectives = [
   '70-223.prepare-hardware',
 ] as const;
 
-/** Whole examinations, which levels of earlier releases name instead. */
+/** IDs of entire exams, which levels from earlier releases use instead of objective IDs. */
 export const examAreas = ['M-1', 'M-2', 'M-3'] as const;

@@ -5,7 +5,7 @@ import { durationMs } from './units.ts';
 
 const name = z.string().min(1).max(64);
 
-/** What a fault can hit, by kind. */
+/** Fault target schemas, by kind. */
 const targets = {
   node: z.strictObject({ kind: z.literal('node'), node: machineName }),
   ownerOfEvs: z.strictObject({ kind: z.literal('ownerOfEvs') }),
@@ -15,41 +15,45 @@ const targets = {
   disk: z.strictObject({ kind: z.literal('disk'), letter: z.string().regex(/^[A-Z]$/, 'driveLetter') }),
   resource: z.strictObject({
     kind: z.literal('resource'),
-    resource: name.describe('A resource of the cluster, made by then or not.'),
-    seenBy: z.enum(['looksAlive', 'isAlive']).optional().describe('The poll that finds a sick one.'),
+    resource: name.describe(
+      'The name of a cluster resource. It does not need to exist when the level starts.',
+    ),
+    seenBy: z
+      .enum(['looksAlive', 'isAlive'])
+      .optional()
+      .describe('The health check that detects the resource failure.'),
   }),
   network: z.strictObject({
     kind: z.literal('network'),
-    network: name.describe('A network of the cluster.'),
+    network: name.describe('The name of a cluster network.'),
     between: z
       .array(z.array(machineName).min(1))
       .min(2)
       .optional()
-      .describe('Sides that no longer hear each other.'),
+      .describe('The sets of nodes that can no longer communicate with each other.'),
   }),
   evs: z.strictObject({
     kind: z.literal('evs'),
     evs: serverName,
-    takes: duration.optional().describe('How long the logs take that are still to be replayed.'),
+    takes: duration.optional().describe('The time required to replay the outstanding transaction logs.'),
   }),
   cluster: z.strictObject({ kind: z.literal('cluster') }),
 } satisfies Readonly<Record<FaultTarget['kind'], z.ZodObject>>;
 
 type TargetSchema = (typeof targets)[keyof typeof targets];
 
-/** Kinds of target, for "did you mean". */
+/** The fault target kinds, used for spelling suggestions. */
 export const targetKinds = Object.keys(targets) as FaultTarget['kind'][];
 
-/** Kind of a fault: each that the engine knows. */
+/** Accepts any fault kind that the engine supports. */
 export const faultKind = z.enum(Object.keys(faultSpecs) as [FaultKind, ...FaultKind[]]);
 
-/** The thing that a fault hits. */
 export const faultTarget = z.discriminatedUnion(
   'kind',
   Object.values(targets) as [TargetSchema, ...TargetSchema[]],
 );
 
-/** The target as the engine has it. */
+/** Converts a YAML fault target to the engine's format. */
 export function toFaultTarget(target: z.output<typeof faultTarget>): FaultTarget {
   if (target.kind !== 'evs') return target as FaultTarget;
   const { takes, ...evs } = target;

@@ -1,31 +1,33 @@
 import { z } from 'zod';
 import { durationPattern } from './units.ts';
 
-/** The message of a format issue is the name of the format, from which the error's text is made. */
+/** The second argument of `regex` is a format name, which is used to build the error message. */
 export const duration = z
   .string()
   .regex(durationPattern, 'duration')
-  .describe('A span of time such as 90s, 20m or 1h30m.');
+  .describe('A duration, such as 90s, 20m or 1h30m.');
 
-/** Name of a device or computer. */
+/** A device or computer name. */
 export const machineName = z
   .string()
   .regex(/^[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?$/, 'machineName')
   .max(15)
-  .describe('A device or computer name: letters, digits and hyphens, at most 15.');
-/** A socket of a device. */
+  .describe('A device or computer name of up to 15 letters, digits and hyphens.');
 export const portName = z
   .string()
   .regex(/^[^/\s]+\/[^/\s]+$/, 'portName')
-  .describe('A port as DEVICE/port, for example NODE1/nic1.');
+  .describe('A port in the format DEVICE/port, such as NODE1/nic1.');
 
-/** Name of a group. */
-export const groupName = z.string().min(1).max(64).describe('A group of the cluster, made by then or not.');
+export const groupName = z
+  .string()
+  .min(1)
+  .max(64)
+  .describe('The name of a cluster group. It does not need to exist when the level starts.');
 
-/** The network name of an Exchange virtual server. */
+/** The network name of an Exchange Virtual Server. */
 export const serverName = z.string().min(1).max(15);
 
-/** A word by which the files of a level refer to something of their own. */
+/** An ID that a level's files use to refer to its objectives, faults and other entries. */
 export const slug = z
   .string()
   .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'slug')

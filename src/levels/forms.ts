@@ -3,16 +3,16 @@ import { type FaultKind, faultSpecs } from '#domain';
 import { faultTarget } from './fault-schema.ts';
 import { objectiveNeed, stepNeed } from './need-schema.ts';
 
-/** A field that can be filled in without knowing YAML. */
+/** A form field in the level editor. */
 export interface FormField {
   readonly name: string;
-  /** `texts` are several names. */
+  /** `texts` is a list of strings. */
   readonly type: 'number' | 'text' | 'texts' | 'choice';
   readonly choices: readonly string[];
   readonly optional: boolean;
 }
 
-/** What belongs to each kind of a need or a target. */
+/** The form fields for each kind of condition or fault target. */
 export type Forms = Readonly<Record<string, readonly FormField[]>>;
 
 interface Json {
@@ -40,7 +40,7 @@ function formsOf(union: z.ZodType): Forms {
   );
 }
 
-/** Null for what only the file can say, such as the sides of a cut network. */
+/** Returns null for fields that can be edited only in YAML, such as the sides of a network partition. */
 function typeOf({ type, enum: choices, items }: Json): FormField['type'] | null {
   if (choices !== undefined) return 'choice';
   if (type === 'integer' || type === 'number') return 'number';
@@ -48,15 +48,14 @@ function typeOf({ type, enum: choices, items }: Json): FormField['type'] | null 
   return type === 'array' && items?.type === 'string' ? 'texts' : null;
 }
 
-/** What an objective can ask for. */
+/** Returns the form fields for each objective condition. */
 export const objectiveForms = (): Forms => formsOf(objectiveNeed);
-/** What a step can ask for. */
+/** Returns the form fields for each checklist step condition. */
 export const stepForms = (): Forms => formsOf(stepNeed);
-/** What a fault can hit. */
+/** Returns the form fields for each fault target. */
 export const targetForms = (): Forms => formsOf(faultTarget);
 
-/** The targets that a kind of fault can hit. */
+/** Returns the target kinds that a fault kind supports. */
 export const targetsOf = (kind: FaultKind): readonly string[] => faultSpecs[kind].hits;
 
-/** All kinds of faults. */
 export const faultKinds = Object.keys(faultSpecs) as readonly FaultKind[];

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { levelSchema } from './level-schema.ts';
 
-/** The JSON Schema of `level.yaml`, for editors. */
+/** Returns the JSON Schema that editors use for `level.yaml`. */
 export function levelJsonSchema(): Readonly<Record<string, unknown>> {
   const schema = z.toJSONSchema(levelSchema, { io: 'input', reused: 'ref' });
   return {
@@ -11,7 +11,7 @@ export function levelJsonSchema(): Readonly<Record<string, unknown>> {
   };
 }
 
-/** A field of an object schema as people read it. */
+/** A human-readable description of a field in an object schema. */
 export interface FieldText {
   readonly name: string;
   /** For example `string`, `"NTFS" | "FAT32"`, `string[]`. */
@@ -19,7 +19,7 @@ export interface FieldText {
   readonly optional: boolean;
 }
 
-/** The fields of an object schema, for the list of commands. */
+/** Describes an object schema's fields for the `sim commands` listing. */
 export function fieldsOf(schema: z.core.$ZodType): readonly FieldText[] {
   const json = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as Json;
   const required = json.required ?? [];

@@ -1,6 +1,6 @@
 import type { Reason } from '#domain';
 
-/** What can be wrong with a level. `levels-schema:error.<code>` has the message and the remedy. */
+/** The level error codes. Each has a message and a suggested fix under `levels-schema:error.<code>`. */
 export const levelErrorCodes = [
   'file.missing',
   'file.zip',
@@ -76,33 +76,35 @@ export const levelErrorCodes = [
   'expect.one',
 ] as const;
 
-/** A code of the list. */
 export type LevelErrorCode = (typeof levelErrorCodes)[number];
 
-/** Keys and indexes from the level's sources to a value; the first is the file: `level`, `solution`, `blunders`; `text` and `preset` are followed by which. */
+/**
+ * The keys and indexes that lead to a value in a level's sources. The first element identifies the file:
+ * `level`, `solution`, `blunders`, `text` (followed by a language) or `preset` (followed by a name).
+ */
 export type LevelPath = readonly (string | number)[];
 
-/** Where a value stands in a file; lines and columns count from 1. */
+/** A position in a file. Lines and columns are 1-based. */
 export interface Place {
   readonly file: string;
   readonly line: number;
   readonly column: number;
 }
 
-/** Finds a value, or the nearest thing around it that exists, in the files of a level. */
+/** Returns the source location of a value, or of its nearest existing ancestor. */
 export type Locate = (path: LevelPath) => Place;
 
-/** One thing that is wrong with a level: where, what and, through its code, what to do. */
+/** An error in a level file. The code selects the message and the suggested fix. */
 export interface LevelError extends Place {
   /** For example `devices[3].model`. */
   readonly path: string;
   readonly code: LevelErrorCode;
   readonly params: Readonly<Record<string, string | number>>;
-  /** Why the engine refused what the level asks for. */
+  /** The engine's reason for rejecting one of the level's commands. */
   readonly because?: Reason;
 }
 
-/** Collects errors of one level. */
+/** Collects a level's errors and resolves their source locations. */
 export class LevelErrors {
   readonly list: LevelError[] = [];
   private readonly locate: Locate;
@@ -111,13 +113,12 @@ export class LevelErrors {
     this.locate = locate;
   }
 
-  /** Adds an error at a place. */
   add(path: LevelPath, code: LevelErrorCode, params: LevelError['params'] = {}): void {
     this.list.push({ ...this.locate(path), path: pathText(path), code, params });
   }
 }
 
-/** The path as people write it, without the file: `devices[3].model`. */
+/** Formats a path without its file prefix, for example `devices[3].model`. */
 export function pathText(path: LevelPath): string {
   let text = '';
   const inFile = path.slice(path[0] === 'text' || path[0] === 'preset' ? 2 : 1);

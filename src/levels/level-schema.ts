@@ -12,17 +12,17 @@ import { scriptSteps } from './script-schema.ts';
 import { colleagues, fault, twistPool } from './trouble-schema.ts';
 import { sizePattern, timeOfDayPattern, weekdays } from './units.ts';
 
-const timeOfDay = z.string().regex(timeOfDayPattern, 'timeOfDay').describe('A time of day such as 09:00.');
-const size = z.string().regex(sizePattern, 'size').describe('A size such as 512MB or 100GB.');
+const timeOfDay = z.string().regex(timeOfDayPattern, 'timeOfDay').describe('A time of day, such as 09:00.');
+const size = z.string().regex(sizePattern, 'size').describe('A size, such as 512MB or 100GB.');
 const address = z
   .string()
   .regex(/^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/, 'address')
-  .describe('An IP version 4 address.');
+  .describe('An IPv4 address.');
 
 const cardNames = Object.keys(cardModels) as [CardModelName, ...CardModelName[]];
 const modelNames = Object.keys(deviceModels) as [DeviceModelName, ...DeviceModelName[]];
 
-/** Kinds of the discriminated unions, for "did you mean"; a test compares them with the unions. */
+/** The `kind` values of each discriminated union, for spelling suggestions. A test keeps them in sync. */
 export const kindsOf = {
   need: needKinds,
   step: [...needKinds, ...preparationKinds],
@@ -37,9 +37,9 @@ const device = z.strictObject({
     .int()
     .min(1)
     .max(42)
-    .describe('Lowest rack unit that the device occupies, counted from the bottom.'),
-  on: z.boolean().default(false).describe('Whether the power button is in when the level starts.'),
-  uplink: z.boolean().optional().describe('Whether a LAN switch has the line to the users.'),
+    .describe('The lowest rack unit that the device occupies, counted from the bottom.'),
+  on: z.boolean().default(false).describe('Whether the device is turned on when the level starts.'),
+  uplink: z.boolean().optional().describe('Whether a LAN switch has an uplink to the client network.'),
 });
 
 const onShelf = z
@@ -47,12 +47,11 @@ const onShelf = z
   .min(1)
   .max(20)
   .optional()
-  .describe('How many there are; as many as one wants without it.');
+  .describe('The quantity available. If omitted, the supply is unlimited.');
 
-/** Parts from which the trainee chooses. */
 const shelf = z
   .strictObject({
-    units: z.int().min(1).max(42).describe('Height of the racks into which they go, in rack units.'),
+    units: z.int().min(1).max(42).describe('The rack height, in rack units.'),
     devices: z
       .array(
         z.strictObject({
@@ -61,12 +60,16 @@ const shelf = z
           edition: z
             .enum(['enterprise', 'datacenter', 'standard'])
             .optional()
-            .describe('The Windows that a server comes with, outside of any domain; enterprise without it.'),
+            .describe(
+              'The preinstalled Windows edition (default: enterprise). The server is not joined to a domain.',
+            ),
           exchangePrerequisites: z
             .boolean()
             .default(false)
-            .describe('All Windows components that Exchange Setup asks for are installed on the server.'),
-          disks: z.array(size).max(14).default([]).describe('Sizes of the disks that an array comes with.'),
+            .describe(
+              'Whether all Windows components that Exchange Setup requires are installed on the server.',
+            ),
+          disks: z.array(size).max(14).default([]).describe('The sizes of the disks in a storage array.'),
         }),
       )
       .max(20)
@@ -76,7 +79,7 @@ const shelf = z
       .max(20)
       .default([]),
   })
-  .describe('The parts shelf: what the trainee can put into the racks and into the slots of servers.');
+  .describe('The devices and expansion cards that the trainee can install from the parts shelf.');
 
 const timing = z.strictObject({
   bootMs: duration.optional(),
@@ -97,39 +100,39 @@ const timing = z.strictObject({
   restoreSystemStateMs: duration.optional(),
 });
 
-/** What was done in the room before the trainee came. */
 const past = z
   .strictObject({
-    presets: z
-      .array(slug)
-      .max(12)
-      .default([])
-      .describe('Scripts of levels/presets, played one after the other.'),
-    steps: scriptSteps.default([]).describe('What was done after that, in the same room.'),
-    lasts: duration.describe('When it all began, before the level: long enough for every step.'),
+    presets: z.array(slug).max(12).default([]).describe('The scripts from levels/presets to run, in order.'),
+    steps: scriptSteps.default([]).describe('Additional setup steps that run after the presets.'),
+    lasts: duration.describe(
+      'The time reserved for setup before the level starts. It must be long enough for all steps.',
+    ),
   })
-  .describe('How the room came to be as it is: commands that were given before the level begins.');
+  .describe('The setup steps that create the initial state before the level starts.');
 
-/** The shape of `level.yaml`. Durations and sizes stay text here; `compileLevel` reads them. */
+/** The schema for `level.yaml`. Durations and sizes remain strings until `compileLevel` converts them. */
 export const levelSchema = z.strictObject({
   id: z
     .string()
     .regex(/^\d{2}-[a-z0-9]+(-[a-z0-9]+)*$/, 'levelId')
-    .describe('The name of the folder: two digits and a slug.'),
-  chapter: z.enum(chapters).default(lastChapter).describe('The row of the course map in which it stands.'),
+    .describe('The level ID and folder name, consisting of two digits, a hyphen and a lowercase name.'),
+  chapter: z.enum(chapters).default(lastChapter).describe('The course map chapter that contains the level.'),
   course: z
     .strictObject({
-      minutes: z.int().min(1).max(240).describe('How long it takes for the first time, about.'),
+      minutes: z.int().min(1).max(240).describe('The estimated duration of a first attempt, in minutes.'),
       difficulty: z.union([z.literal(1), z.literal(2), z.literal(3)]),
       skills: z.array(z.enum(skills)).min(1).max(4),
-      buildsOn: z.array(z.string().min(1).max(60)).default([]).describe('Levels to win before.'),
+      buildsOn: z
+        .array(z.string().min(1).max(60))
+        .default([])
+        .describe('The levels that the trainee should complete first.'),
     })
     .optional()
-    .describe('What the course map says of it.'),
+    .describe('The level details shown on the course map.'),
   weekday: z.enum(weekdays).describe('The day of the week on which the level starts.'),
   starts: timeOfDay,
-  deadline: duration.describe('The run is lost when it is not won by then.'),
-  horizon: duration.describe('Hours of service over which availability is counted.'),
+  deadline: duration.describe('The time limit for completing the level.'),
+  horizon: duration.describe('The service period over which availability is calculated.'),
   mailUsers: z.int().min(1).max(100_000),
   mailboxes: z
     .record(
@@ -138,38 +141,38 @@ export const levelSchema = z.strictObject({
     )
     .optional()
     .describe(
-      'People and storage groups of virtual servers by name; the first of all others gets mailUsers.',
+      'The number of users and storage groups on each Exchange Virtual Server, keyed by server name. The mailUsers value applies to the first server that is not listed.',
     ),
   clients: z
     .partialRecord(z.enum(clientKinds), z.int().min(1).max(100))
     .optional()
-    .describe('How the users get at their mail, in parts; all with Outlook without it.'),
+    .describe('The relative share of users for each client type. By default, all users use Outlook.'),
   frontEnds: z
     .array(machineName)
     .min(1)
     .optional()
-    .describe(
-      'Computers with Outlook Web Access in front: browsers come in through a load-balanced cluster.',
-    ),
+    .describe('The Outlook Web Access front-end servers, which browsers reach through an NLB cluster.'),
   tools: z.array(z.enum(consoleIds)).min(1),
   certification: z
     .array(z.enum([...examObjectives, ...examAreas]))
     .min(1)
-    .describe('What it trains of examinations, by the ids of exams/objectives.yaml.'),
+    .describe('The exam objectives that the level covers, specified as IDs from exams/objectives.yaml.'),
   coach: z
     .enum(['on', 'offered'])
     .optional()
-    .describe('on: the coach is there from the start; offered: the room asks whether it shall come.'),
+    .describe('Use "on" to start the coach automatically, or "offered" to ask the trainee first.'),
   test: z
     .literal(true)
     .optional()
-    .describe('A test of skill: nothing can be taken back, and no coach helps.'),
+    .describe('Marks the level as a skills test, which disables undo and the coach.'),
   monitoring: z
     .enum(monitoringGrades)
     .optional()
-    .describe('What "At risk" knows: everything (full, by itself), what sets off alarms, or nothing (none).'),
+    .describe(
+      'Whether the "At risk" indicator reports all risks (the default), only risks that raise alarms, or none.',
+    ),
   past: past.optional(),
-  timing: timing.optional().describe('Durations that differ from the defaults.'),
+  timing: timing.optional().describe('Overrides for the default operation durations.'),
   devices: z.array(device).min(1).max(40),
   shelf: shelf.optional(),
   cables: z
@@ -190,11 +193,15 @@ export const levelSchema = z.strictObject({
         dynamic: z
           .boolean()
           .optional()
-          .describe('A dynamic disk, which no cluster can use; basic without it.'),
+          .describe(
+            'Whether the disk is dynamic rather than basic (the default). Clusters cannot use dynamic disks.',
+          ),
         gpt: z
           .boolean()
           .optional()
-          .describe('A disk with a GUID partition table, which no cluster here can use; MBR without it.'),
+          .describe(
+            'Whether the disk uses GPT rather than MBR (the default). Simulated clusters cannot use GPT disks.',
+          ),
       }),
     )
     .default([]),
@@ -205,23 +212,27 @@ export const levelSchema = z.strictObject({
         device: machineName,
         edition: z
           .enum(['enterprise', 'datacenter', 'standard', 'web', 'none'])
-          .describe('none: nothing is installed yet; Windows Setup starts from a CD of windowsCds.'),
+          .describe(
+            'The installed Windows edition. Use "none" to require installation from a CD listed in windowsCds.',
+          ),
         exchangePrerequisites: z
           .boolean()
           .default(false)
-          .describe('All Windows components that Exchange Setup asks for are installed.'),
+          .describe('Whether all Windows components that Exchange Setup requires are installed.'),
         components: z
           .array(z.enum(windowsComponents))
           .default([])
-          .describe('Windows components that are installed, where not all are.'),
+          .describe('The installed Windows components. Applies only if exchangePrerequisites is false.'),
         domain: z
           .enum(['none'])
           .optional()
-          .describe('none: Windows is not yet a member of the domain; a member without it.'),
+          .describe(
+            'Use "none" for a computer that has not joined the domain. By default, it is a domain member.',
+          ),
         clock: z
           .union([z.strictObject({ ahead: duration }), z.strictObject({ behind: duration })])
           .optional()
-          .describe('How wrong its clock is; right without it.'),
+          .describe('The offset of the system clock. By default, the clock is correct.'),
       }),
     )
     .min(1)
@@ -230,7 +241,7 @@ export const levelSchema = z.strictObject({
     .array(z.enum(windowsEditions))
     .min(1)
     .optional()
-    .describe('CDs of Windows Server 2003 that lie in the room; without them nothing can be installed.'),
+    .describe('The available Windows Server 2003 CDs. If omitted, Windows cannot be installed.'),
   goexchange: z
     .strictObject({
       licences: z.int().min(0).max(8),
@@ -238,23 +249,23 @@ export const levelSchema = z.strictObject({
       runs: z.int().min(1).exactOptional(),
     })
     .optional()
-    .describe('Licences of GOexchange that were bought; as many as one wants without it.'),
+    .describe('The purchased GOexchange licenses. If omitted, licenses are unlimited.'),
   servicePacks: z
     .array(z.union([z.literal(1), z.literal(2)]))
     .min(1)
     .optional()
-    .describe('CDs with service packs of Windows Server 2003 that lie in the room.'),
+    .describe('The available Windows Server 2003 service pack CDs.'),
   directory: z.strictObject({
     domain: z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'domain'),
     netbiosName: z.string().regex(/^[A-Z0-9-]{1,15}$/, 'netbiosName'),
     controller: machineName,
     controllerAddress: address,
     gateway: address,
-    exchangePrepared: z.boolean().describe('ForestPrep and DomainPrep were run.'),
+    exchangePrepared: z.boolean().describe('Whether ForestPrep and DomainPrep have been run.'),
     smtpDomains: z
       .array(z.string().min(1).max(64))
       .optional()
-      .describe('SMTP domains of the recipient policies; no node may be called like one.'),
+      .describe('The SMTP domains in recipient policies. A node name must not match any of them.'),
     administrativeGroups: z.array(z.string().min(1).max(64)).min(1),
     routingGroups: z.array(z.string().min(1).max(64)).min(1),
   }),
@@ -280,7 +291,7 @@ export const levelSchema = z.strictObject({
           .min(1)
           .max(10)
           .optional()
-          .describe('What leads there, to be ticked off on the way; it decides nothing.'),
+          .describe('A checklist that shows progress toward the objective. It does not affect the result.'),
       }),
     )
     .min(1)
@@ -293,12 +304,12 @@ export const levelSchema = z.strictObject({
     .max(10)
     .optional()
     .describe(
-      'What the seed draws: mistakes in the past, and failures. Without it each run is the same case.',
+      'The pools of variants, such as configuration errors or faults, from which the seed selects. If omitted, every run presents the same situation.',
     ),
 });
 
-/** `level.yaml` as its author wrote it, with the defaults filled in. */
+/** The contents of `level.yaml` with defaults applied. */
 export type LevelFile = z.output<typeof levelSchema>;
 
-/** `level.yaml` as its author writes it. */
+/** The contents of `level.yaml` before defaults are applied. */
 export type WrittenLevel = z.input<typeof levelSchema>;

@@ -1,4 +1,4 @@
-/** Units as people type them, by the way in which a level file writes them. */
+/** Patterns for common unit spellings, in the same order as the canonical units below. */
 const units: Readonly<Record<string, readonly string[]>> = {
   duration: ['h|hours?|std|stunden?', 'm|mins?|minutes?|minuten?', 's|secs?|seconds?|sek|sekunden?'],
   size: ['tb', 'gb|g', 'mb|m'],
@@ -6,7 +6,10 @@ const units: Readonly<Record<string, readonly string[]>> = {
 const names = { duration: ['h', 'm', 's'], size: ['', 'GB', 'MB'] } as const;
 const steps = { duration: 60, size: 1_024 } as const;
 
-/** What a span of time, a size or a time of day was probably meant to be: `1,5GB` is 1536MB, `9:00` is 09:00; or null. */
+/**
+ * Suggests a correction for a malformed duration, size or time of day, or returns null. For example, `1,5GB`
+ * becomes `1536MB` and `9:00` becomes `09:00`.
+ */
 export function meantValue(format: string, found: string): string | null {
   const text = found.trim().toLowerCase();
   if (format === 'span') return /^\d+,\d+(?:ms|s|m|h|d)$/.test(text) ? text.replace(',', '.') : null;

@@ -12,7 +12,7 @@ const resourceTypes = [
 
 const count = z.int().min(1).max(8);
 
-/** What an objective can ask for and a fault can wait for. */
+/** A condition that completes an objective or triggers a fault. */
 export const objectiveNeed = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('clusterFormed'), nodes: count }),
   z.strictObject({ kind: z.literal('resourceTypeOnline'), resourceType: z.enum(resourceTypes) }),
@@ -23,12 +23,19 @@ export const objectiveNeed = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('groupOnline'),
     group: groupName,
-    on: z.array(machineName).min(1).max(8).optional().describe('Nodes on which it may be; all without it.'),
+    on: z
+      .array(machineName)
+      .min(1)
+      .max(8)
+      .optional()
+      .describe('The nodes that can host the group. By default, any node is accepted.'),
   }),
   z.strictObject({
     kind: z.literal('groupsOnline'),
-    groups: z.array(groupName).min(2).max(20).describe('Groups that are all online.'),
-    atMost: count.optional().describe('So many of them on one node at most; any number without it.'),
+    groups: z.array(groupName).min(2).max(20).describe('The groups that must be online.'),
+    atMost: count
+      .optional()
+      .describe('The maximum number of these groups per node. By default, there is no limit.'),
   }),
   z.strictObject({ kind: z.literal('evsRemoved'), evs: z.string().min(1).max(15) }),
   z.strictObject({ kind: z.literal('exchangeRemoved'), node: machineName }),
@@ -45,14 +52,18 @@ export const objectiveNeed = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('maintenancePlanned'), evs: serverName }),
 ]);
 
-/** What a step can ask for: that too, and what has to be so before. */
+/** A condition for a checklist step: any objective condition, or a prerequisite such as cabling. */
 export const stepNeed = z.discriminatedUnion('kind', [
   ...objectiveNeed.options,
   z.strictObject({
     kind: z.literal('cabled'),
     cables: z.enum(['power', 'network', 'storage']),
-    each: count.describe('So many cables; of power from as many feeds.'),
-    devices: count.describe('So many servers; for power arrays count as well.'),
+    each: count.describe(
+      'The number of cables required per device. Each power cable must use a different feed.',
+    ),
+    devices: count.describe(
+      'The number of servers that must be cabled. For power cables, storage arrays also count.',
+    ),
   }),
   z.strictObject({ kind: z.literal('windowsInstalled'), nodes: count }),
   z.strictObject({ kind: z.literal('addressesSet'), nodes: count }),
@@ -62,7 +73,6 @@ export const stepNeed = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('resourcesOnline'), resourceType: z.enum(resourceTypes), count }),
 ]);
 
-/** Kinds of what an objective can ask for. */
 export const needKinds = [
   'clusterFormed',
   'resourceTypeOnline',
@@ -87,7 +97,7 @@ export const needKinds = [
   'maintenancePlanned',
 ] as const;
 
-/** Kinds of what only a step can ask for. */
+/** The condition kinds that only checklist steps can use. */
 export const preparationKinds = [
   'cabled',
   'windowsInstalled',

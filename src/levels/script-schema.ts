@@ -4,49 +4,52 @@ import { durationPattern } from './units.ts';
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'slug');
 const duration = z.string().regex(durationPattern, 'duration');
 
-/** A command; its fields are checked against the command registry. */
+/** Checks only for a `type`. The other fields are checked later against the command registry. */
 export const writtenCommand = z
   .looseObject({ type: z.string() })
-  .describe('A command: its type and its fields.');
+  .describe('The command to run, including its type and fields.');
 
-/** One step of a script. */
 const step = z.strictObject({
   do: writtenCommand,
-  name: slug.optional().describe('A word by which blunders refer to the step; several steps may share it.'),
-  for: slug.optional().describe('Only where the seed has drawn this twist of the level.'),
-  wait: duration.optional().describe('Time to let pass before the step.'),
-  patience: duration.optional().describe('How long to wait until the command is allowed.'),
-  untilObjective: z.string().optional().describe('Wait until this objective is met.'),
+  name: slug
+    .optional()
+    .describe('The name that faulty runs use to refer to this step. Several steps can share a name.'),
+  for: slug.optional().describe('Limits this entry to runs that include the specified variant.'),
+  wait: duration.optional().describe('The delay before the step runs.'),
+  patience: duration.optional().describe('The maximum time to wait for the command to be allowed.'),
+  untilObjective: z.string().optional().describe('Delays the step until this objective is met.'),
   untilFault: slug
     .optional()
     .describe(
-      'Wait until this fault of the level has struck, or this colleague has acted; the time to pass begins then.',
+      'Delays the step until this fault or colleague action occurs. The "wait" delay starts at that point.',
     ),
 });
 
-/** Steps of a script, of a preset or of a level's past. */
+/** The step list used by scripts, presets and setup steps. */
 export const scriptSteps = z.array(step).max(500);
 
-/** The shape of `solution.yaml`, of a preset and of a file for `play --commands`. */
+/** The schema for `solution.yaml`, presets and `play --commands` files. */
 export const scriptSchema = z.strictObject({ steps: scriptSteps.min(1) });
 
-/** The shape of `blunders.yaml`: runs that must end as stated, so that the level cannot be won by mistake. */
+/** The schema for `blunders.yaml`, which lists scripted mistakes and the results that they must produce. */
 export const blundersSchema = z.strictObject({
   blunders: z
     .array(
       z.strictObject({
         id: slug,
-        for: slug.optional().describe('Only where the seed has drawn this twist of the level.'),
+        for: slug.optional().describe('Limits this entry to runs that include the specified variant.'),
         tempting: z
           .literal(true)
           .optional()
-          .describe('The debrief plays it and tells what it costs; the texts have its sentence.'),
-        leaveOut: z.array(slug).default([]).describe('Names of the steps of the solution that are left out.'),
+          .describe(
+            'Shows this mistake and its cost in the debrief. Each text file must include an explanation.',
+          ),
+        leaveOut: z.array(slug).default([]).describe('The names of the solution steps to omit.'),
         insert: z
           .array(
             z.strictObject({
               after: slug.describe(
-                'Name of the step after whose last bearer these come; start = before all.',
+                'Inserts the steps after the last step with this name. Use "start" to insert them at the beginning.',
               ),
               steps: scriptSteps.min(1),
             }),
@@ -55,25 +58,28 @@ export const blundersSchema = z.strictObject({
         expect: z.strictObject({
           outcome: z.enum(['won', 'lost']),
           medal: z.enum(['gold', 'silver', 'bronze', 'none']).optional(),
-          /** At least this many user-minutes put down to this kind. */
+          /** The minimum downtime that must be attributed to this kind of cause. */
           loss: z
             .strictObject({
               kind: z.enum(['detection', 'failover', 'diagnosis', 'repair', 'ownAction']),
               userMinutes: z.int().min(1),
             })
             .optional(),
-          refused: z.string().optional().describe('A reason for which some step is refused.'),
-          unmet: z.array(z.string()).default([]).describe('Objectives that stay open.'),
+          refused: z
+            .string()
+            .optional()
+            .describe('The reason code with which at least one step must be rejected.'),
+          unmet: z.array(z.string()).default([]).describe('The objectives that must remain incomplete.'),
         }),
       }),
     )
     .max(20),
 });
 
-/** `solution.yaml` as its author wrote it. */
+/** The parsed contents of `solution.yaml` or another script. */
 export type ScriptFile = z.output<typeof scriptSchema>;
-/** `blunders.yaml` as its author wrote it, with the defaults filled in. */
+/** The contents of `blunders.yaml` with defaults applied. */
 export type BlundersFile = z.output<typeof blundersSchema>;
 
-/** One step of a script as its author writes it. */
+/** A script step as written in YAML. */
 export type WrittenStep = z.input<typeof step>;

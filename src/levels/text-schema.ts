@@ -3,41 +3,46 @@ import { z } from 'zod';
 const line = z.string().min(1).max(200);
 const paragraph = z.string().min(1).max(2_000);
 
-/** The shape of `text.<lang>.yaml`. */
+/** The schema for `text.<lang>.yaml`. */
 export const textSchema = z.strictObject({
   title: line.max(60),
   summary: line,
-  briefing: z.array(paragraph).min(1).describe('Paragraphs of the briefing.'),
+  briefing: z.array(paragraph).min(1).describe('The briefing, as a list of paragraphs.'),
   plan: z
     .array(z.strictObject({ label: line, value: line }))
     .default([])
-    .describe('Names and addresses that the trainee is to use.'),
+    .describe('The names and addresses that the trainee should use.'),
   objectives: z.record(
     z.string(),
     z.strictObject({
       title: line,
-      steps: z.record(z.string(), line).optional().describe('What each step of the objective is called.'),
+      steps: z
+        .record(z.string(), line)
+        .optional()
+        .describe('The title of each checklist step, keyed by step ID.'),
       hints: z
         .array(z.union([paragraph, z.array(paragraph).min(1)]))
-        .describe('From a nudge to the very steps, which may be a list.'),
+        .describe(
+          'Three hints, ranging from a general clue to exact instructions. A hint can be a list of steps.',
+        ),
     }),
   ),
   twists: z
     .record(z.string(), line)
     .optional()
-    .describe('What was so in a run that drew the twist, for the debrief.'),
+    .describe('The description of each variant that appears in the debrief.'),
   tickets: z
     .record(z.string(), z.strictObject({ from: line.max(60), says: paragraph }))
     .optional()
     .describe(
-      'What people report a minute after a fault or the deed of a colleague, by its id or that of its twist.',
+      'The tickets that users submit one minute after a fault or colleague action, keyed by fault, action or variant ID.',
     ),
   tempting: z
     .record(z.string(), paragraph)
     .optional()
-    .describe('What a tempting blunder does and why it is wrong, by its id, for the debrief.'),
-  lessons: z.array(paragraph).default([]).describe('What the debrief leaves the trainee with.'),
+    .describe('The debrief explanation for each faulty run marked as "tempting", keyed by its ID.'),
+  lessons: z.array(paragraph).default([]).describe('The key lessons shown in the debrief.'),
 });
 
-/** A level's texts in one language. Plain text: markup in it is shown as it is written. */
+/** A level's text in one language. It is plain text, so any markup is displayed literally. */
 export type LevelText = z.output<typeof textSchema>;

@@ -5,11 +5,15 @@ import { objectiveNeed } from './need-schema.ts';
 import { scriptSteps, writtenCommand } from './script-schema.ts';
 
 const moment = {
-  when: objectiveNeed.optional().describe('Without it the delay counts from the start.'),
-  delay: z.tuple([duration, duration]).describe('The instant is drawn from the seed between these two.'),
+  when: objectiveNeed
+    .optional()
+    .describe('The condition that starts the delay. By default, the delay begins when the level starts.'),
+  delay: z
+    .tuple([duration, duration])
+    .describe('The minimum and maximum delay. The seed selects a value in this range.'),
 };
 
-/** What breaks while the trainee is there. */
+/** A fault that is injected during a run. */
 export const fault = z.strictObject({
   id: slug,
   kind: faultKind,
@@ -19,28 +23,37 @@ export const fault = z.strictObject({
     .strictObject({
       bad: duration,
       good: duration,
-      times: z.int().min(1).max(1000).optional().describe('It is over by itself after so many bad turns.'),
+      times: z
+        .int()
+        .min(1)
+        .max(1000)
+        .optional()
+        .describe('The number of failures after which the fault clears automatically.'),
     })
     .optional()
-    .describe('It comes and goes, bad first, until a technician has mended it.'),
+    .describe(
+      'Makes the fault intermittent. The component fails and recovers repeatedly until a technician repairs it.',
+    ),
 });
 
-/** What others do while the trainee is there. */
+/** Actions that simulated colleagues perform during a run. */
 export const colleagues = z
   .array(z.strictObject({ id: slug, do: writtenCommand, ...moment }))
   .max(10)
   .default([])
-  .describe('What somebody else does in the room, right or wrong; when it is refused nothing happens.');
+  .describe(
+    'The actions that simulated colleagues perform, including mistakes. A rejected action has no effect.',
+  );
 
-/** What is so in one run and not in another. */
+/** A set of variants from which the seed selects. */
 export const twistPool = z.strictObject({
-  draw: z.int().min(1).max(20).describe('How many of them a run has; the seed chooses.'),
+  draw: z.int().min(1).max(20).describe('The number of variants that the seed selects for each run.'),
   from: z
     .array(
       z.strictObject({
-        id: slug.describe('Steps of the solution that are for this twist alone name it.'),
-        past: scriptSteps.default([]).describe('What was done besides, after all else of the past.'),
-        faults: z.array(fault).max(10).default([]).describe('What fails in such a run.'),
+        id: slug.describe('The variant ID, which solution steps can reference in their "for" field.'),
+        past: scriptSteps.default([]).describe('Additional steps that run after all other setup steps.'),
+        faults: z.array(fault).max(10).default([]).describe('The faults that occur in this variant.'),
         colleagues,
       }),
     )

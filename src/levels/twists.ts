@@ -3,7 +3,7 @@ import type { LevelErrors, LevelPath } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
 import type { BlundersFile, ScriptFile } from './script-schema.ts';
 
-/** Every twist of a level, with its place. */
+/** Lists all of a level's variants with their source paths. */
 export function twistsOf({ twists = [] }: LevelFile) {
   return twists.flatMap(({ from }, pool) =>
     from.map((twist, index) => ({
@@ -14,7 +14,7 @@ export function twistsOf({ twists = [] }: LevelFile) {
   );
 }
 
-/** What can go wrong in a level, in whichever run, with its place: faults, and what colleagues do. */
+/** Lists the faults and colleague actions of a level and all its variants, with their source paths. */
 export function everyTrouble(level: LevelFile) {
   const owners = [{ twist: level, pool: null, path: ['level'] }, ...twistsOf(level)];
   return owners.flatMap(({ twist, pool, path }) =>
@@ -24,14 +24,17 @@ export function everyTrouble(level: LevelFile) {
   );
 }
 
-/** The faults among that. */
+/** Lists the faults of a level and all its variants, with their source paths. */
 export function everyFault(level: LevelFile) {
   return everyTrouble(level).flatMap(({ trouble, path }) =>
     'kind' in trouble ? [{ fault: trouble, path }] : [],
   );
 }
 
-/** No run has two faults or deeds of one name: only twists that exclude each other may share one. */
+/**
+ * Checks that fault and colleague action IDs are unique in every run. Mutually exclusive variants can share
+ * IDs.
+ */
 function checkTroubleNames(level: LevelFile, errors: LevelErrors): void {
   const bearers = new Map<string, { readonly twist: unknown; readonly pool: number | null }>();
   for (const { trouble, twist, pool, path } of everyTrouble(level)) {
@@ -43,7 +46,10 @@ function checkTroubleNames(level: LevelFile, errors: LevelErrors): void {
   }
 }
 
-/** Twists have names of their own, a past to stand in, and are as many as are drawn. */
+/**
+ * Checks that variant IDs are unique, that the level has a `past` section if a variant adds setup steps, and
+ * that each pool has enough variants.
+ */
 export function checkTwists(level: LevelFile, errors: LevelErrors): void {
   const seen = new Set<string>();
   for (const { twist, path } of twistsOf(level)) {
@@ -62,7 +68,7 @@ export function checkTwists(level: LevelFile, errors: LevelErrors): void {
       });
 }
 
-/** Steps and blunders that are for one twist name one that there is. */
+/** Checks that solution steps and faulty runs refer only to existing variants and faults. */
 export function checkTwistNames(
   level: LevelFile,
   solution: ScriptFile,
@@ -71,7 +77,7 @@ export function checkTwistNames(
 ): void {
   const ids = twistsOf(level).map(({ twist }) => twist.id);
   const check = (name: string | undefined, path: LevelPath) => {
-    if (name !== undefined) checkName(name, ids, 'twist', [...path, 'for'], errors);
+    if (name !== undefined) checkName(name, ids, 'variant', [...path, 'for'], errors);
   };
   const faults = everyTrouble(level).map(({ trouble }) => trouble.id);
   for (const [index, step] of solution.steps.entries()) {

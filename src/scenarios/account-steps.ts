@@ -16,7 +16,10 @@ type Deeds = {
   readonly [W in Word]: (value: NonNullable<Step[W]>, scene: { readonly world: World }) => readonly Command[];
 };
 
-/** Steps about accounts: who is logged on, and what may be done by whom (E-35, L-47, L-48). Without a password the right one is typed. */
+/**
+ * Converts logon and permission steps to commands (E-35, L-47, L-48). `logOn` defaults to the correct
+ * password.
+ */
 export const accountDeeds: Deeds = {
   createAccount: (name) => [
     {

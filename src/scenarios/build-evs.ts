@@ -3,7 +3,7 @@ import { attendantParameters, type LabBuilder } from './lab-builder.ts';
 import { groupCommand, said } from './properties.ts';
 import type { GivenEvs } from './scenario-schema.ts';
 
-/** Short names of a complete EVS's resources, by type (E-8 to E-19). */
+/** The short names of an EVS's resources, by resource type (E-8 to E-19). */
 const shortNames: Readonly<Record<string, string>> = {
   'Microsoft Exchange Information Store': 'IS',
   'Microsoft Exchange Message Transfer Agent': 'MTA',
@@ -15,7 +15,10 @@ const shortNames: Readonly<Record<string, string>> = {
   'Microsoft Exchange IMAP4 Server Instance': 'IMAP4',
 };
 
-/** Builds a complete Exchange virtual server in the order of the documents (E-25 to E-31); its System Attendant makes the rest. It is on its way online then. */
+/**
+ * Creates an Exchange Virtual Server in the documented order (E-25 to E-31). Creating the System Attendant
+ * adds the remaining resources. On return, the group is still coming online.
+ */
 export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
   const { name, owner, possibleOwners, preferredOwners = [] } = evs;
   const named = (short: string): string => `${short} (${name})`;

@@ -20,15 +20,17 @@ import type {
 import { commandsOf } from './step-commands.ts';
 import { sizesOf } from './store-sizes.ts';
 
-/** A lab in which everything is as the case says, at the case's instant 0. */
+/** A simulated environment in a scenario's initial state, at time 0. */
 export interface Lab {
   readonly stage: Stage;
   readonly plan: LabPlan;
-  /** The room as it was before anything was built. */
+  /** The hardware setup, before any commands were run. */
   readonly setup: WorldSetup;
 }
 
-/** Builds what a case begins with, by commands only: what no trainee could reach cannot be given. */
+/**
+ * Builds a scenario's `given` state using only commands, so that it is always a state a trainee could reach.
+ */
 export function buildGiven(scenario: Pick<ScenarioCase, 'given' | 'steps'>): Result<Lab, string> {
   const { given } = scenario;
   const plan = planOf(scenario);
@@ -45,7 +47,7 @@ export function buildGiven(scenario: Pick<ScenarioCase, 'given' | 'steps'>): Res
     if (given.nlb !== undefined) buildNlb(builder, given.nlb);
     for (const step of given.longAgo ?? [])
       for (const command of commandsOf(step, builder.world, plan)) builder.insist(command);
-    if (builder.world.now > 0) throw new Impossible('building the given cluster takes too long');
+    if (builder.world.now > 0) throw new Impossible('building the initial cluster took too long');
     builder.stage.advanceTo(ms(0));
     const setup = labSetup(plan);
     return ok({ stage: bareStage(beginRun(builder.world, setup)), plan, setup });
@@ -55,11 +57,11 @@ export function buildGiven(scenario: Pick<ScenarioCase, 'given' | 'steps'>): Res
   }
 }
 
-/** Clusters that other cases have begun with: a world never changes, so it can be begun from again. */
+/** Base clusters from earlier scenarios. Worlds are immutable, so they are safe to reuse. */
 const kept = new Map<string, World>();
 const keptAtMost = 24;
 
-/** The cluster of the plan before anything of the case's own is in it. */
+/** Builds the plan's cluster without any scenario-specific groups or resources. */
 function bareCluster(plan: LabPlan, seed: number): World {
   const key = JSON.stringify([plan, seed]);
   const known = kept.get(key);
@@ -74,7 +76,9 @@ function bareCluster(plan: LabPlan, seed: number): World {
   return builder.world;
 }
 
-/** What the lab has to hold, for what is given and for what the steps make. */
+/**
+ * Determines the hardware and software needed for the initial state and for everything that the steps create.
+ */
 function planOf({ given, steps }: Pick<ScenarioCase, 'given' | 'steps'>): LabPlan {
   const made = steps.map(({ create }) => create);
   const evs: readonly GivenEvs[] = [...(given.evs ?? []), ...made.map((part) => named(part?.evs))].filter(
@@ -121,7 +125,9 @@ function planOf({ given, steps }: Pick<ScenarioCase, 'given' | 'steps'>): LabPla
   };
 }
 
-/** Mailboxes and disks of the virtual servers. Disks are taken in turn: the cluster's own, those of given groups, then these. */
+/**
+ * Plans each EVS's mailboxes and disk. Disks are assigned first to the cluster, then to groups, then to EVSs.
+ */
 function storesPlan(
   { given, steps }: Pick<ScenarioCase, 'given' | 'steps'>,
   evs: readonly GivenEvs[],
@@ -145,7 +151,7 @@ function storesPlan(
   };
 }
 
-/** Names of all computers: those that are given, then those that only a step adds to the cluster. */
+/** Lists all computer names: those in `given`, followed by those that steps add. */
 export function computersOf({ given, steps }: Pick<ScenarioCase, 'given' | 'steps'>): readonly string[] {
   const added = steps.map((step) => step.add ?? step.refused?.step.add ?? step.expect?.analysis?.node);
   const known = [...given.nodes, ...(given.computers ?? [])];
@@ -153,7 +159,7 @@ export function computersOf({ given, steps }: Pick<ScenarioCase, 'given' | 'step
   return [...new Set([...all, ...balancedOf({ given, steps })])].filter((name) => name !== undefined);
 }
 
-/** Computers that are, or are to be, hosts of a load-balanced cluster. */
+/** Lists the computers that are NLB hosts initially or become NLB hosts in a step. */
 function balancedOf({ given, steps }: Pick<ScenarioCase, 'given' | 'steps'>): readonly string[] {
   const added = steps.flatMap((step) => step.nlb ?? step.refused?.step.nlb ?? []);
   return [
@@ -162,7 +168,7 @@ function balancedOf({ given, steps }: Pick<ScenarioCase, 'given' | 'steps'>): re
   ];
 }
 
-/** Those of them that are nothing else. */
+/** Lists the NLB hosts that have no other role in the scenario. */
 function nlbComputersOf(scenario: Pick<ScenarioCase, 'given' | 'steps'>): readonly string[] {
   const { nodes, computers = [] } = scenario.given;
   const clustered = [...nodes, ...computers].map((node) => (typeof node === 'string' ? node : node.name));
@@ -170,12 +176,12 @@ function nlbComputersOf(scenario: Pick<ScenarioCase, 'given' | 'steps'>): readon
   return balancedOf(scenario).filter((name) => !clustered.includes(name) && !added.includes(name));
 }
 
-/** Whether a step takes something from the parts shelf. */
+/** Whether a step uses the parts shelf. */
 function partsOf({ place, fit, takeOut }: Pick<Step, 'place' | 'fit' | 'takeOut'>): boolean {
   return place !== undefined || fit !== undefined || takeOut !== undefined;
 }
 
-/** Computers whose hardware a case says. */
+/** Returns the hardware overrides, by node name. */
 function hardwareOf({ nodes }: Given): LabPlan['hardware'] {
   const told = nodes.flatMap((node) =>
     typeof node === 'string' || node.hardware === undefined ? [] : [[node.name, node.hardware] as const],
@@ -183,7 +189,7 @@ function hardwareOf({ nodes }: Given): LabPlan['hardware'] {
   return Object.fromEntries(told);
 }
 
-/** Windows components of the computers of which a case says them. */
+/** Returns the Windows component overrides, by node name. */
 function componentsOf({ nodes }: Given): LabPlan['components'] {
   const told = nodes.flatMap((node) =>
     typeof node === 'string' || node.components === undefined ? [] : [[node.name, node.components] as const],
@@ -191,12 +197,14 @@ function componentsOf({ nodes }: Given): LabPlan['components'] {
   return Object.fromEntries(told);
 }
 
-/** A disk resource that does not say which disk it has gets one of its own. */
+/** Whether the resource is a Physical Disk without an explicit disk, and therefore needs a new one. */
 function isDisk({ type, disk }: GivenResource): boolean {
   return type === 'Physical Disk' && disk === undefined;
 }
 
-/** Roles, and the order for internal traffic: private first where nothing is said (W-38). */
+/**
+ * Sets network roles and internal communication priority. By default, the private network is first (W-38).
+ */
 function setNetworks(builder: LabBuilder, { networks = {} }: Given): void {
   const all = builder.plan.networks;
   for (const network of all) {
@@ -217,7 +225,7 @@ function buildGroup(builder: LabBuilder, group: GivenGroup): void {
   builder.insistIf(groupCommand(name, group));
 }
 
-/** Who is there, who owns what, what is online. */
+/** Sets node states and group owners, and brings the groups online. */
 function setStates(builder: LabBuilder, given: Given, groups: readonly GivenGroup[]): void {
   const states = given.nodes.map((node) => (typeof node === 'string' ? { name: node } : node));
   for (const { name, state } of states) {
@@ -240,7 +248,8 @@ function setStates(builder: LabBuilder, given: Given, groups: readonly GivenGrou
   }
   for (const { name, state } of states)
     if (state === 'paused') builder.insist({ type: 'pauseNode', node: name });
-  // A resource whose insides keep it from starting was online all the same when the case begins.
+  // Apply scripted behavior last, so that even a resource that is scripted to fail starts the scenario
+  // online.
   for (const resource of groups.flatMap(({ resources = [] }) => resources))
     builder.insistIf(behaviourCommand(resource.name, resource));
 }

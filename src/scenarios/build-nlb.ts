@@ -7,7 +7,7 @@ import { said } from './properties.ts';
 type GivenHost = ReturnType<typeof hostsOf>[number];
 type HostFields = Omit<Extract<Command, { type: 'addNlbHost' }>, 'type'>;
 
-/** The address that the hosts have together unless a case says another. */
+/** The default NLB cluster IP address. */
 const clusterAddress = '10.1.0.210';
 
 function hostFields(plan: LabPlan, host: Omit<GivenHost, 'portRules' | 'state'>): HostFields {
@@ -16,7 +16,10 @@ function hostFields(plan: LabPlan, host: Omit<GivenHost, 'portRules' | 'state'>)
   return { node: name, adapter, priority, initialState, ...said({ retainSuspended }) };
 }
 
-/** Builds the load-balanced cluster that is given: hosts that fit agree first, then comes who has rules of its own (B-9), and who is stopped or suspended is told so. */
+/**
+ * Builds the scenario's NLB cluster. Hosts with the common port rules converge first. Hosts with their own
+ * rules are added next (B-9), and then hosts are stopped or suspended as specified.
+ */
 export function buildNlb(builder: LabBuilder, nlb: GivenNlb): void {
   const rules = (nlb.portRules ?? [{}]).map((rule) => ruleOf(rule, nlb.affinity));
   const hosts = hostsOf(nlb);
@@ -51,7 +54,7 @@ export function buildNlb(builder: LabBuilder, nlb: GivenNlb): void {
   if (fitting.length === hosts.length) awaitAgreement(builder);
 }
 
-/** What each host has of its own for a rule. */
+/** Returns the commands that set each host's load weight and handling priority for a port rule. */
 function ownPartCommands(
   hosts: readonly GivenHost[],
   { loadWeight, load = loadWeight, handlingPriority }: GivenPortRule,
@@ -74,7 +77,7 @@ function setState(builder: LabBuilder, { name, state }: GivenHost): void {
 }
 
 function awaitAgreement(builder: LabBuilder): void {
-  builder.await('the hosts have agreed', () => {
+  builder.await('the hosts have converged', () => {
     const { nlb } = builder.world;
     return nlb?.phase === 'converged' && nlb.hosts.every((host) => isSettled(builder.world, nlb, host));
   });
@@ -86,7 +89,7 @@ function isSettled(world: World, nlb: Nlb, host: Nlb['hosts'][number]): boolean 
   return nlbStatus(world, nlb, host) !== 'converging';
 }
 
-/** The commands of a step with the load-balanced cluster. */
+/** Converts an `nlb` step to commands. */
 export function nlbCommands(step: NlbStep, plan: LabPlan, world: World): readonly Command[] {
   if (step.do === 'setPortRules') {
     const rules = step.portRules.map((rule) => ruleOf(rule));

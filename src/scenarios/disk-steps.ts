@@ -16,7 +16,7 @@ import type { Mismatch } from './hardware.ts';
 import { said } from './properties.ts';
 import type { Expectation } from './scenario-schema.ts';
 
-/** The command of a step in Disk Management. */
+/** Converts a Disk Management step to a command. */
 export function diskCommand(step: DiskStep): Command {
   const { node, disk } = step;
   if (step.do === 'format') {
@@ -40,39 +40,44 @@ function isWithin(mb: number, { atLeast, atMost }: Expectation['free'] = {}): bo
   return (atLeast === undefined || mb >= sizeMb(atLeast)) && (atMost === undefined || mb <= sizeMb(atMost));
 }
 
-/** File system and place of a shared disk's volume, and the computers that have it mounted (L-41, L-57). */
+/**
+ * Checks a shared volume's size, file system and mount path, and the computers that have it mounted (L-41,
+ * L-57).
+ */
 export function lookAtVolume(
   world: World,
   { volume, fileSystem, at, heldBy, free, size }: Expectation,
 ): Mismatch {
   const ofResource = resourceNamed(world, volume?.resource ?? '')?.parameters.disk;
   const disk = rows(world, 'disk').find(({ id, number }) => number === volume?.disk || id === ofResource);
-  if (disk === undefined) return `there is no disk ${volume?.disk ?? volume?.resource}`;
+  if (disk === undefined) return `disk ${volume?.disk ?? volume?.resource} does not exist`;
   if (!isWithin(freeMb(world, disk), free) || !isWithin(disk.sizeMb, size))
     return `disk ${disk.number} has ${freeMb(world, disk)} of ${disk.sizeMb} MB free`;
   const system = disk.volume?.fileSystem ?? 'none';
-  if (fileSystem !== undefined && fileSystem !== system) return `disk ${disk.number} has ${system}`;
+  if (fileSystem !== undefined && fileSystem !== system)
+    return `the file system on disk ${disk.number} is ${system}`;
   const where = volumeName(world, disk);
-  if (at !== undefined && at !== where) return `disk ${disk.number} is at ${where || 'no place'}`;
+  if (at !== undefined && at !== where)
+    return `disk ${disk.number} ${where ? `is mounted at ${where}` : 'has no drive letter or mount path'}`;
   const holders = diskHolders(world, disk.id).map((id) => world.entities.node[id]?.name ?? '');
   const isSo =
     heldBy === undefined ||
     (holders.length === heldBy.length && holders.every((node) => heldBy.includes(node)));
-  return isSo ? null : `disk ${disk.number} is mounted on ${holders.join(', ') || 'nobody'}`;
+  return isSo ? null : `disk ${disk.number} is mounted on ${holders.join(', ') || 'no node'}`;
 }
 
-/** How busy the processors of a computer are, in per cent (L-11). */
+/** Checks a computer's CPU utilization, in percent (L-11). */
 export function lookAtProcessors(world: World, { processors, atLeast, atMost }: Expectation): Mismatch {
   const node = nodeNamed(world, processors?.node ?? '');
-  if (node === undefined) return `there is no computer ${processors?.node}`;
+  if (node === undefined) return `computer ${processors?.node} does not exist`;
   const { cpuPercent } = computerLoad(world, node);
   const isRight = cpuPercent >= (atLeast ?? 0) && cpuPercent <= (atMost ?? 100);
-  return isRight ? null : `the processors of ${node.name} are at ${cpuPercent} per cent`;
+  return isRight ? null : `CPU utilization on ${node.name} is ${cpuPercent}%`;
 }
 
-/** Whether something stands alone, or carries too much, so that the next failure would be felt. */
+/** Checks whether a single point of failure or an overload risk exists. */
 export function lookAtRisk(world: World, { risk, is = true }: Expectation): Mismatch {
   const reasons = riskReasons(world);
   const isThere = reasons.some((reason) => reason === risk);
-  return isThere === is ? null : `at risk: ${reasons.join(', ') || 'nothing'}`;
+  return isThere === is ? null : `current risks: ${reasons.join(', ') || 'none'}`;
 }

@@ -5,25 +5,28 @@ import { sizePattern } from '#levels';
 const name = z.string().min(1);
 const disk = z.number().int().min(1);
 
-/** How a case writes a size: `500MB`, `20GB`. */
+/** A size such as `500MB` or `20GB`. */
 export const size = z.string().regex(sizePattern, 'size');
 const sizeBounds = z.strictObject({ atLeast: size.optional(), atMost: size.optional() });
 
 const computer = z.union([name, z.strictObject({ name, domain: z.boolean().optional() })]);
 
-/** What stands in the room besides the cluster. */
+/** The `given` fields that describe the environment outside the cluster. */
 export const roomWords = {
-  /** Computers of no cluster that see the shared disks. */
+  /** Non-clustered computers that can access the shared disks. */
   computers: z.array(computer).max(8).optional(),
-  /** How the users get at their mail, in parts; all with Outlook where nothing is said. The hosts of a load-balanced cluster are the front-end servers of browsers (B-29). */
+  /**
+   * The relative share of users for each client type. Defaults to Outlook only. NLB hosts act as the
+   * front-end servers for browser clients (B-29).
+   */
   clients: z.partialRecord(z.enum(clientKinds), z.number().int().min(1).max(100)).optional(),
-  /** Shared disks without a volume, numbered after those of the cluster. */
+  /** Shared disks without a volume, numbered after the cluster's disks. */
   spareDisks: z.array(z.enum(['new', 'gpt', 'dynamic'])).optional(),
 };
 
 const place = { letter: name.optional(), folder: name.optional() };
 
-/** What is done in Disk Management. */
+/** An action in Disk Management. */
 export const diskStepSchema = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('initialise'), node: name, disk }),
   z.strictObject({
@@ -41,7 +44,7 @@ export const diskStepSchema = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('toNtfs'), node: name, disk }),
 ]);
 
-/** What is expected of a shared disk's volume, of a computer's processors, and of what stands alone. */
+/** The `expect` fields for volumes, CPU utilization and risks. */
 export const roomExpectations = {
   volume: z.strictObject({ disk: disk.optional(), resource: name.optional() }).optional(),
   free: sizeBounds.optional(),
@@ -53,5 +56,4 @@ export const roomExpectations = {
   risk: z.enum(['node', 'path', 'network', 'power', 'quorum', 'load']).optional(),
 };
 
-/** A step in Disk Management. */
 export type DiskStep = z.output<typeof diskStepSchema>;

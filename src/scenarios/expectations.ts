@@ -35,19 +35,19 @@ export type { Mismatch };
 
 import type { Expectation } from './scenario-schema.ts';
 
-/** What a case remembers besides the world. */
+/** The reference times and totals against which expectations are measured. */
 export interface Since {
   readonly start: number;
   readonly lastFault: number;
-  /** The last request: what was asked to come online or to move. */
+  /** The time of the latest action, such as a request to move a group or bring it online. */
   readonly lastRequest: number;
-  /** User-ms that each EVS had lost when the case began. */
+  /** Each EVS's downtime at the start of the scenario, in user-milliseconds. */
   readonly lostAtStart: Readonly<Record<string, number>>;
 }
 
 type Look = (world: World, expected: Expectation, since: Since) => Mismatch;
 
-/** Whether everything that is expected is so. */
+/** Returns a description of the first mismatch, or null if the expectation is met. */
 export function mismatch(world: World, expected: Expectation, since: Since): Mismatch {
   for (const key of selectorsOf(expected)) {
     const found = looks[key](world, expected, since);
@@ -82,10 +82,13 @@ const selectors = [
   'usersWithMail',
 ] as const;
 
-/** The key that says what an expectation is about. */
+/** A key that identifies the subject of an expectation. */
 export type Selector = (typeof selectors)[number];
 
-/** What an expectation is about: the keys of it that select. Beside an `exists`, a group says where to look. */
+/**
+ * Returns an expectation's selector keys. When used with `exists`, `group` is a filter rather than a
+ * selector.
+ */
 export function selectorsOf(expected: Expectation): readonly Selector[] {
   const isPlace = (key: Selector): boolean => key === 'group' && expected.exists !== undefined;
   return selectors.filter((key) => expected[key] !== undefined && !isPlace(key));
@@ -98,16 +101,16 @@ const looks: Readonly<Record<Selector, Look>> = {
   groups: lookAtGroups,
   network(world, { network, ...expected }) {
     const row = networkNamed(world, String(network));
-    if (row === undefined) return `there is no network ${network}`;
+    if (row === undefined) return `network ${network} does not exist`;
     return compareState(`network ${network}`, networkState(world, row.id), expected);
   },
   interface(world, { interface: place, ...expected }) {
     const node = nodeNamed(world, place?.node ?? '');
     const network = networkNamed(world, place?.network ?? '');
     if (node === undefined || network === undefined)
-      return `there is no interface of ${place?.node} on ${place?.network}`;
+      return `${place?.node} has no interface on network ${place?.network}`;
     return compareState(
-      `interface of ${node.name} on ${network.name}`,
+      `the ${network.name} interface on ${node.name}`,
       interfaceState(world, node.id, network.id),
       expected,
     );
@@ -141,23 +144,23 @@ const looks: Readonly<Record<Selector, Look>> = {
 function lookAtBackup(world: World, { backup, holds = [], without = [] }: Expectation): Mismatch {
   const node = nodeNamed(world, backup?.node ?? '');
   const set = node === undefined ? undefined : backupNumbered(node, backup?.number ?? 0);
-  if (set === undefined) return `there is no backup ${backup?.number} of ${backup?.node}`;
+  if (set === undefined) return `backup ${backup?.number} of ${backup?.node} does not exist`;
   const contents: readonly string[] = [...set.contents, ...(set.floppy ? ['floppy'] : [])];
   const isRight =
     holds.every((part) => contents.includes(part)) && !without.some((part) => contents.includes(part));
-  return isRight ? null : `the backup holds ${contents.join(', ')}`;
+  return isRight ? null : `the backup contains ${contents.join(', ')}`;
 }
 
-/** What is on the computer itself, cluster or not. */
+/** Checks the computer properties that are independent of cluster membership. */
 function lookAtComputer(
   world: World,
   node: ComputerNode,
   { screen, exchange, domain }: Expectation,
 ): Mismatch {
   const state = computerState(world, node.id);
-  if (screen !== undefined && state !== screen) return `the computer ${node.name} is ${state}`;
+  if (screen !== undefined && state !== screen) return `the state of computer ${node.name} is "${state}"`;
   if (exchange !== undefined && (node.exchange !== null) !== exchange)
-    return `${node.name} has ${exchange ? 'no ' : ''}Exchange`;
+    return `Exchange is ${exchange ? 'not ' : ''}installed on ${node.name}`;
   if (domain !== undefined && (node.domain !== null) !== domain)
     return `${node.name} is ${domain ? 'not ' : ''}in the domain`;
   return null;
@@ -165,33 +168,36 @@ function lookAtComputer(
 
 function lookAtNode(world: World, { node: name = '', service, nodeId, ...expected }: Expectation): Mismatch {
   const node = nodeNamed(world, name);
-  if (node === undefined) return `there is no node ${name}`;
+  if (node === undefined) return `node ${name} does not exist`;
   const wrong = lookAtComputer(world, node, expected);
   if (wrong !== null) return wrong;
   const runs = isActive(world, node.id) ? 'Running' : 'Stopped';
-  if (service !== undefined && service !== runs) return `the Cluster service of ${name} is ${runs}`;
-  if (nodeId !== undefined && node.nodeNumber !== nodeId) return `${name} has the node id ${node.nodeNumber}`;
+  if (service !== undefined && service !== runs) return `the Cluster service on ${name} is ${runs}`;
+  if (nodeId !== undefined && node.nodeNumber !== nodeId) return `${name} has node ID ${node.nodeNumber}`;
   const state = node.clusterMember ? nodeState(world, node.id) : 'Evicted';
   return compareState(`node ${name}`, state, expected);
 }
 
 function lookAtGroup(world: World, { group: name = '', ...expected }: Expectation): Mismatch {
   const group = groupNamed(world, name);
-  if (group === undefined) return `there is no group ${name}`;
+  if (group === undefined) return `group ${name} does not exist`;
   const wrongOwner = compareOwner(`group ${name}`, world.entities.node[group.owner]?.name ?? '', expected);
   return wrongOwner ?? compareState(`group ${name}`, groupState(world, group), expected);
 }
 
 function lookAtResource(world: World, { resource: name = '', ...expected }: Expectation): Mismatch {
   const resource = resourceNamed(world, name);
-  if (resource === undefined) return `there is no resource ${name}`;
+  if (resource === undefined) return `resource ${name} does not exist`;
   const owner = world.entities.group[resource.group]?.owner;
   const ownerName = owner === undefined ? '' : (world.entities.node[owner]?.name ?? '');
   const wrongOwner = compareOwner(`resource ${name}`, ownerName, expected);
   return wrongOwner ?? compareState(`resource ${name}`, resourceState(world, resource.id), expected);
 }
 
-/** How a resource was in each state that it went through since an event, also where it left it at the same instant: a failed one is restarted at once (R-16, R-17). */
+/**
+ * Checks each state that a resource has entered since event index `sinceEvent`. This includes states with no
+ * duration, such as Failed before an immediate restart (R-16, R-17).
+ */
 export function passed(
   world: World,
   { resource: name, ...expected }: Expectation,
@@ -213,10 +219,10 @@ function lookAtGroups(
   const pieces = pattern.split('*').map((piece) => piece.replaceAll(/[^\w\s]/g, String.raw`\$&`));
   const shape = new RegExp(`^${pieces.join('.*')}$`);
   const chosen = rows(world, 'group').filter(({ name }) => shape.test(name));
-  if (chosen.length === 0) return `no group is called ${pattern}`;
+  if (chosen.length === 0) return `no group name matches ${pattern}`;
   const owners = new Set(chosen.map(({ owner }) => owner)).size;
   if (ownersAtLeast !== undefined && owners < ownersAtLeast)
-    return `the groups ${pattern} have ${owners} owners`;
+    return `the groups that match ${pattern} have ${owners} owners`;
   const other = chosen.find((group) => allState !== undefined && groupState(world, group) !== allState);
   return other === undefined ? null : `group ${other.name} is ${groupState(world, other)}`;
 }
@@ -238,7 +244,10 @@ function lookAtEvent(world: World, expected: Expectation, since: Since): Mismatc
   return found > 0 ? null : `event ${id} was not logged`;
 }
 
-/** `type` and `group`, beside the selection or inside of it, ask for any resource of that type in the group. */
+/**
+ * Checks whether an object exists. `type` and `group`, either inside or next to `exists`, match any resource
+ * of that type in the group.
+ */
 function lookWhetherExists(world: World, { exists = {}, is = true, ...beside }: Expectation): Mismatch {
   const { node, resource, network, evs, type = beside.type, group = beside.group } = exists;
   const groupRow = group === undefined ? undefined : groupNamed(world, group);
@@ -256,7 +265,9 @@ function lookWhetherExists(world: World, { exists = {}, is = true, ...beside }: 
   return found === is ? null : `${what} ${found ? 'exists' : 'does not exist'}`;
 }
 
-/** In which order, or at which one instant, resources began to come online since the last request. */
+/**
+ * Checks that resources began coming online in the expected order, or simultaneously, since the last request.
+ */
 function lookAtStarts(world: World, { started = [] }: Expectation, since: Since): Mismatch {
   const wanted = Array.isArray(started) ? started : started.together;
   const starts = world.events.flatMap((event) =>
@@ -267,31 +278,31 @@ function lookAtStarts(world: World, { started = [] }: Expectation, since: Since)
       : [],
   );
   const missing = wanted.find((name) => !starts.some((start) => start.name === name));
-  if (missing !== undefined) return `${missing} has not begun to come online`;
+  if (missing !== undefined) return `${missing} has not started coming online`;
   const firsts = wanted.map((name) => starts.findIndex((start) => start.name === name));
   if (!Array.isArray(started)) {
     const instants = new Set(firsts.map((place) => starts[place]?.at));
-    return instants.size === 1 ? null : `they began at ${instants.size} instants`;
+    return instants.size === 1 ? null : `the resources started at ${instants.size} different times`;
   }
   const inOrder = firsts.every((place, index) => index === 0 || place > (firsts[index - 1] ?? -1));
   const order = firsts.toSorted((a, b) => a - b).map((place) => starts[place]?.name);
-  return inOrder ? null : `they began in the order ${order.join(', ')}`;
+  return inOrder ? null : `the resources started in this order: ${order.join(', ')}`;
 }
 
-/** A mailbox store of an EVS, by itself the first one. */
+/** Checks a mailbox store, which defaults to the EVS's first store. */
 function lookAtStore(world: World, { store: where, mounted, mailboxes }: Expectation): Mismatch {
   const evs = evsNamed(world, where?.evs ?? '');
   const name = where?.store ?? `Mailbox Store (${where?.evs})`;
   const placed =
     evs === undefined ? undefined : storeNamed(evs, where?.storageGroup ?? 'First Storage Group', name);
-  if (evs === undefined || placed === undefined) return `there is no store ${name}`;
+  if (evs === undefined || placed === undefined) return `store ${name} does not exist`;
   const problem = storeProblem(world, evs, placed);
   if (mounted !== undefined && mounted !== (problem === null)) return `${name} is ${problem ?? 'mounted'}`;
   const there = placed.store.mailboxes;
   return mailboxes === undefined || mailboxes === there ? null : `${name} has ${there} mailboxes`;
 }
 
-/** What System Manager lists below Servers. */
+/** Checks the Servers list in Exchange System Manager. */
 function lookAtServers(world: World, { exchangeServers: wanted = [] }: Expectation): Mismatch {
   const found = exchangeServers(world).map((evs) => evs.name);
   return found.join() === wanted.join() ? null : `the Exchange servers are ${found.join(', ')}`;
@@ -299,26 +310,26 @@ function lookAtServers(world: World, { exchangeServers: wanted = [] }: Expectati
 
 function lookAtMonitoring(world: World, { monitoring, status }: Expectation): Mismatch {
   const evs = evsNamed(world, monitoring?.evs ?? '');
-  if (evs === undefined) return `there is no EVS ${monitoring?.evs}`;
+  if (evs === undefined) return `EVS ${monitoring?.evs} does not exist`;
   const { state } = serverStatus(world, evs);
   return status === undefined || status === state ? null : `${evs.name} is ${state}`;
 }
 
-/** User-minutes that an EVS has lost since the case began. */
+/** Checks an EVS's downtime since the start of the scenario, in user-minutes. */
 function lookAtLosses(world: World, expected: Expectation, { lostAtStart }: Since): Mismatch {
   const name = expected.lostUserMinutes?.evs ?? '';
   const evs = evsNamed(world, name);
-  if (evs === undefined) return `there is no EVS ${name}`;
+  if (evs === undefined) return `EVS ${name} does not exist`;
   const minutes = (lostUserMsOf(world, evs.id) - (lostAtStart[evs.name] ?? 0)) / 60_000;
   const { is, atMost, atLeast } = expected;
   const wrong =
     (typeof is === 'number' && Math.abs(minutes - is) > 1e-9) ||
     (atMost !== undefined && minutes > atMost) ||
     (atLeast !== undefined && minutes < atLeast);
-  return wrong ? `${name} has lost ${minutes} user-minutes` : null;
+  return wrong ? `${name} has ${minutes} user-minutes of downtime` : null;
 }
 
-/** What every EVS has lost so far, by name. */
+/** Returns the downtime so far in user-milliseconds, by EVS name. */
 export function lossesNow(world: World): Readonly<Record<string, number>> {
   return Object.fromEntries(rows(world, 'evs').map((evs) => [evs.name, lostUserMsOf(world, evs.id)]));
 }

@@ -33,7 +33,7 @@ function letterOf(world: World, { resource = '' }: ScenarioFault): string {
   return disk === undefined ? '' : (world.entities.disk[disk]?.volume?.letter ?? '');
 }
 
-/** The target of which a case speaks, by the kind that the fault usually hits. */
+/** Builds an engine fault target from a scenario fault, keyed by the fault's primary target kind. */
 const targetOf: {
   readonly [K in FaultTarget['kind']]: (
     fault: ScenarioFault,
@@ -56,11 +56,11 @@ const targetOf: {
   cluster: () => ({ kind: 'cluster' }),
 };
 
-/** A device that is dead as a whole. */
+/** Returns the fault that causes a complete device failure. */
 export const deadDevice = (device: string) =>
   ({ fault: 'switch', target: { kind: 'device', device } }) as const;
 
-/** What strikes as a whole; null where plugs come out instead. */
+/** Returns the engine fault to inject, or null if the fault is simulated by unplugging cables. */
 function partOf(
   fault: ScenarioFault,
   scene: Scene,
@@ -81,7 +81,7 @@ function partOf(
   }
 }
 
-/** The plugs that come out, and where they were. */
+/** Returns both ends of each cable that the fault disconnects. */
 function plugsOf(fault: ScenarioFault, plan: LabPlan): readonly (readonly [Port, Port])[] {
   const { nodes } = plan;
   const { kind, node = '', network = '' } = fault;
@@ -92,14 +92,16 @@ function plugsOf(fault: ScenarioFault, plan: LabPlan): readonly (readonly [Port,
   return kind === 'path' ? paths.slice(0, 1) : paths;
 }
 
-/** What makes a fault strike. */
+/** Returns the commands that inject a fault. */
 export function faultCommands(fault: ScenarioFault, scene: Scene): readonly Command[] {
   const part = partOf(fault, scene);
   if (part !== null) return [{ type: 'injectFault', ...part }];
   return plugsOf(fault, scene.plan).map(([port]) => ({ type: 'disconnectCable', port }));
 }
 
-/** What undoes a fault. A server whose power comes back, or that hung, is started as well: it is whole again. */
+/**
+ * Returns the commands that repair a fault. A server that lost power or stopped responding is also restarted.
+ */
 export function healCommands(fault: ScenarioFault, scene: Scene): readonly Command[] {
   const { kind, node = '' } = fault;
   const start = { type: 'pressPowerButton', device: node } as const;

@@ -4,15 +4,14 @@ import { spanPattern } from './spans.ts';
 
 const name = z.string().min(1);
 
-/** Faults of the lab that are no kind of their own for the engine: other words for a dead device or for plugs that come out. */
+/** Scenario-only fault kinds, which are shorthand for a device failure or for disconnected cables. */
 const labFaults = ['array', 'domainController', 'hba', 'path'] as const;
 
-/** A fault that a case can speak of. */
 export type FaultWord = FaultKind | (typeof labFaults)[number];
 
 const faultWords: readonly FaultWord[] = [...(Object.keys(faultSpecs) as FaultKind[]), ...labFaults];
 
-/** A fault as a case tells of it. */
+/** A fault as written in a scenario. */
 export const faultSchema = z.strictObject({
   kind: z.enum(faultWords),
   node: name.optional(),
@@ -25,12 +24,14 @@ export const faultSchema = z.strictObject({
   takes: z.string().regex(spanPattern, 'span').optional(),
 });
 
-/** A fault or its repair. */
+/** The value of a `fault` or `heal` step. */
 export type ScenarioFault = z.output<typeof faultSchema>;
 
 type Field = 'node' | 'network' | 'resource' | 'evs' | 'between';
 
-/** How a case names the target of a fault: a socket by its node and network, a disk by its resource. */
+/**
+ * The fields that identify each kind of target. For example, a port is identified by its node and network.
+ */
 const fieldsOf: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = {
   node: ['node'],
   ownerOfEvs: [],
@@ -46,7 +47,6 @@ const fieldsOf: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = {
 
 const fieldsOfLabFaults: Readonly<Record<string, readonly Field[]>> = { hba: ['node'], path: ['node'] };
 
-/** What a fault has to say. */
 export function fieldsOfFault(word: FaultWord): readonly Field[] {
   const spec = Object.entries(faultSpecs).find(([kind]) => kind === word)?.[1];
   if (spec === undefined) return fieldsOfLabFaults[word] ?? [];

@@ -6,23 +6,23 @@ import { stepsIn } from './run-case.ts';
 import type { Given, Step } from './scenario-schema.ts';
 import { commandsOf } from './step-commands.ts';
 
-/** A state to look around in, in the words of behaviour cases. */
+/** A simulator state that the user can explore, described in test scenario syntax. */
 export interface GivenRoom {
   readonly given: Given;
-  /** What happens there, in order. */
+  /** The steps that follow the initial state, in order. */
   readonly steps: readonly Step[];
-  /** What else may be done, by name. */
+  /** Optional action sequences, by name. */
   readonly deeds: Readonly<Record<string, readonly Step[]>>;
-  /** What is asked of it: the lab has what these steps need as well. */
+  /** The verification steps. The lab also includes any hardware that they need. */
   readonly checks: readonly Step[];
 }
 
-/** Builds what is given, with everything in the racks that any of its steps needs. */
+/** Builds the initial state, including the hardware for all steps, actions and checks. */
 export function openRoom({ given, steps, deeds, checks }: GivenRoom): Result<Lab, string> {
   return buildGiven({ given, steps: [...steps, ...Object.values(deeds).flat(), ...checks] });
 }
 
-/** What each step asks for when they are done one after the other. Played beside the lab, which stays as it is. */
+/** Returns the commands that each step would submit. Runs the steps on a copy, leaving the lab unchanged. */
 export function foresee(lab: Lab, steps: readonly Step[]): readonly (readonly Command[])[] {
   const aside = { ...lab, stage: bareStage(lab.stage.world()) };
   const take = stepsIn(aside);

@@ -1,7 +1,7 @@
 import { said } from './properties.ts';
 import type { GivenGroup, GivenResource } from './scenario-schema.ts';
 
-/** `{name: "G{n}", count: 3}` stands for three groups. */
+/** Expands a group template. For example, `{name: "G{n}", count: 3}` produces G1, G2 and G3. */
 export function expandGroup(group: GivenGroup): readonly GivenGroup[] {
   if (group.count === undefined) return [group];
   return Array.from({ length: group.count }, (_, index) => {
@@ -15,12 +15,15 @@ export function expandGroup(group: GivenGroup): readonly GivenGroup[] {
   });
 }
 
-/** A thing that is given by its name alone, or in full. */
+/** Expands a bare name to `{ name }`. Returns other values unchanged. */
 export function named<T extends { readonly name: string }>(given: string | T | undefined): T | undefined {
   return typeof given === 'string' ? ({ name: given } as T) : given;
 }
 
-/** Resources in an order in which each comes after what it depends on; those in a ring stay where they are and are refused. */
+/**
+ * Sorts resources so that dependencies come first. Cycles keep their order and are later rejected by the
+ * engine.
+ */
 export function inOrder(resources: readonly GivenResource[]): readonly GivenResource[] {
   const placed: GivenResource[] = [];
   const open = [...resources];

@@ -15,7 +15,7 @@ import type { Scene } from './scene.ts';
 
 type Deed = NonNullable<Step['goexchange']>;
 
-/** The first store of the designated virtual server that fits what is said. */
+/** Returns the first store on the designated EVS that matches the step. */
 function storeMeant(
   world: World,
   { node, storageGroup, store }: Extract<Deed, { do: 'createJob' }>,
@@ -27,7 +27,9 @@ function storeMeant(
   return all.find(fits) ?? { storageGroup: storageGroup ?? '', store: store ?? '' };
 }
 
-/** The commands of the steps. To install where it is installed is to license anew (GX-43). */
+/**
+ * Converts GOexchange steps to commands. If it is already installed, `install` replaces the license (GX-43).
+ */
 export const goExchangeDeeds = {
   install({ node, evs, mailboxes }: NonNullable<Step['install']>, { world }: Scene): readonly Command[] {
     const type = nodeNamed(world, node)?.goexchange === undefined ? 'installGoExchange' : 'licenseGoExchange';
@@ -67,11 +69,16 @@ const resultWords: Readonly<Record<MaintenanceResult, Expectation['result']>> = 
   diskLost: 'BrokenOff',
 };
 
-/** A run in the history of a node: by its number from 1, else the newest (GX-39). */
+/**
+ * Checks a run in a node's GOexchange history, selected by 1-based number. Defaults to the latest run
+ * (GX-39).
+ */
 export function lookAtMaintenance(world: World, { goexchange, result }: Expectation): Mismatch {
   const { node = '', run: number = 0 } = goexchange ?? {};
   const run = nodeNamed(world, node)?.goexchange?.runs.at(number - 1);
-  if (run === undefined) return `GOexchange on ${node} has no such run`;
+  if (run === undefined) return `the run was not found in the GOexchange history on ${node}`;
   const word = resultWords[run.result];
-  return result === undefined || result === word ? null : `the run on ${node} is ${word} (${run.result})`;
+  return result === undefined || result === word
+    ? null
+    : `the result of the run on ${node} is ${word} (${run.result})`;
 }

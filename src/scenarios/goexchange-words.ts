@@ -7,7 +7,7 @@ const clock = z.string().regex(timeOfDayPattern, 'timeOfDay');
 const software = { node: name, software: z.enum(['goexchange']) };
 const job = { node: name, job: name.optional() };
 
-/** Steps that put GOexchange on a node and work with it. */
+/** The steps that install, uninstall and operate GOexchange. */
 export const goExchangeSteps = {
   install: z
     .strictObject({ ...software, evs: name.optional(), mailboxes: z.number().int().min(0).optional() })
@@ -35,7 +35,7 @@ export const goExchangeSteps = {
     .optional(),
 };
 
-/** What is expected of a run. */
+/** The `expect` fields for a GOexchange maintenance run. */
 export const goExchangeExpectations = {
   goexchange: z.strictObject({ node: name, run: z.number().int().min(1).optional() }).optional(),
   result: z.enum(['Running', 'Completed', 'EvsNotHere', 'NoRoom', 'NoLicence', 'BrokenOff']).optional(),

@@ -17,13 +17,13 @@ import { said } from './properties.ts';
 import type { Expectation, Step } from './scenario-schema.ts';
 import type { Scene } from './scene.ts';
 
-/** What was looked at and how it was, in the words of a case; null = as expected. */
+/** A description of the actual state if an expectation fails, or null if it is met. */
 export type Mismatch = string | null;
 
-/** The word for the array where devices are named. */
+/** The name that scenarios use for the storage array. */
 const theArray = 'array';
 
-/** Zones on both fabrics alike: each holds the sockets of the computers, or of the array, that it names (T-17). */
+/** Sets identical zones on both fabrics. Each zone contains the switch ports of its members (T-17). */
 export function zoneCommands(zones: NonNullable<Step['zones']>, { nodes }: LabPlan): readonly Command[] {
   return fabrics.map((device, index) => ({
     type: 'setZones',
@@ -43,12 +43,12 @@ function diskOf(world: World, resource: string): number {
   return rows(world, 'disk').find((disk) => disk.id === id)?.number ?? 0;
 }
 
-/** Whom the array shows a disk; everybody where nobody is named (T-17). */
+/** Sets a disk's LUN mask. If `nodes` is omitted, the disk is visible to all computers (T-17). */
 export function maskCommands({ disk, nodes }: NonNullable<Step['mask']>, world: World): readonly Command[] {
   return [{ type: 'setLunMask', disk: diskOf(world, disk), nodes: nodes === undefined ? null : [...nodes] }];
 }
 
-/** Id and termination of a controller or of the array (T-15). */
+/** Sets the SCSI ID and termination of a controller or the storage array (T-15). */
 export function scsiCommands({ of, id, terminated }: NonNullable<Step['scsi']>): readonly Command[] {
   const port: PortId = of === theArray ? `${arrayName}/a0` : `${of}/scsi1`;
   return [
@@ -57,7 +57,7 @@ export function scsiCommands({ of, id, terminated }: NonNullable<Step['scsi']>):
   ];
 }
 
-/** What somebody does with the iSCSI initiator of a computer (T-18). */
+/** Converts an iSCSI initiator step to a command (T-18). */
 export function iscsiCommands({
   node,
   do: deed,
@@ -75,7 +75,7 @@ export function iscsiCommands({
   return [commands[deed]];
 }
 
-/** Adapters of a computer as one team, named after the first network, or taken apart again (W-36). */
+/** Creates or dissolves an adapter team, which is named after its first network (W-36). */
 export function teamCommands(
   { node, networks, dissolve }: NonNullable<Step['team']>,
   plan: LabPlan,
@@ -86,7 +86,7 @@ export function teamCommands(
   return [{ type: 'teamAdapters', node, adapters, name }];
 }
 
-/** Another address or mask for a computer's connection to a network; all else stays as it is set (I-1). */
+/** Changes a connection's IP address or subnet mask and preserves its other settings (I-1). */
 export function connectionCommands(
   { node, network, ...changed }: NonNullable<Step['connection']>,
   { world, plan }: Scene,
@@ -108,7 +108,7 @@ export function connectionCommands(
   ];
 }
 
-/** A part of the shelf into the lab's rack; above everything that stands there unless it is said where. */
+/** Installs a device from the parts shelf, by default above the topmost device in the rack. */
 export function placeCommands(
   { model, name, unit }: NonNullable<Step['place']>,
   world: World,
@@ -118,28 +118,28 @@ export function placeCommands(
   return [{ type: 'placeDevice', model, name, rack: firstRack, unit: unit ?? Math.max(...tops) }];
 }
 
-/** A device back to the shelf, or a card of it. */
+/** Returns a device or card to the parts shelf. */
 export function takeOutCommands(given: NonNullable<Step['takeOut']>): readonly Command[] {
   if (typeof given === 'string') return [{ type: 'removeDevice', device: given }];
   return [{ type: 'removeCard', ...given }];
 }
 
-/** Which computers see the disk of a resource: those named, and no other. */
+/** Checks that a resource's disk is visible to exactly the listed computers. */
 export function lookAtDisk(world: World, { disk: name = '', seenBy = [] }: Expectation): Mismatch {
   const disk = resourceNamed(world, name)?.parameters.disk;
-  if (disk === undefined) return `there is no disk ${name}`;
+  if (disk === undefined) return `disk ${name} does not exist`;
   const seeing = rows(world, 'node').flatMap((node) => (seesDisk(world, node.id, disk) ? [node.name] : []));
   const isSo = seeing.length === seenBy.length && seeing.every((node) => seenBy.includes(node));
-  return isSo ? null : `${name} is seen by ${seeing.join(', ') || 'nobody'}`;
+  return isSo ? null : `${name} is visible to ${seeing.join(', ') || 'no node'}`;
 }
 
 const codesOf = (tasks: readonly AnalysisTask[]): readonly string[] =>
   tasks.flatMap(({ code, children }) => [code, ...codesOf(children)]);
 
-/** What the analysis would find if the computer were added to the cluster now. */
+/** Checks what the configuration analysis would report if the computer were added to the cluster now. */
 export function lookAtAnalysis(world: World, { analysis, finds, lacks }: Expectation): Mismatch {
   const name = analysis?.node ?? '';
-  if (nodeNamed(world, name) === undefined) return `there is no computer ${name}`;
+  if (nodeNamed(world, name) === undefined) return `computer ${name} does not exist`;
   const found = codesOf(
     analyseConfiguration(world, {
       kind: 'add',
@@ -149,6 +149,7 @@ export function lookAtAnalysis(world: World, { analysis, finds, lacks }: Expecta
       quorumDisk: '',
     }),
   );
-  if (finds !== undefined && !found.includes(finds)) return `the analysis of ${name} does not find ${finds}`;
-  return lacks !== undefined && found.includes(lacks) ? `the analysis of ${name} finds ${lacks}` : null;
+  if (finds !== undefined && !found.includes(finds))
+    return `the analysis of ${name} does not report ${finds}`;
+  return lacks !== undefined && found.includes(lacks) ? `the analysis of ${name} reports ${lacks}` : null;
 }

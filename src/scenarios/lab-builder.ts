@@ -31,18 +31,20 @@ import type { GivenResource } from './scenario-schema.ts';
 
 const hourMs = 3_600_000;
 const account = { name: 'svc-cluster', password: 'Heart-8eat' };
-/** The letter of the quorum disk. */
 export const quorumLetter = 'Q';
-/** Letters for shared disks: not the local ones, not the quorum's. */
+/** Drive letters for shared disks, excluding local drives and the quorum disk. */
 const letters = [...'EFGHIJKLMNOPRSTUVWXYZ'];
 
-/** The password of the account with which the lab's Cluster service runs. */
+/** The Cluster service account password. */
 export const servicePassword = account.password;
 
-/** Why a cluster as given cannot be: what was tried and the product's refusal. */
+/**
+ * Thrown if the requested cluster cannot be built. The message identifies the rejected command or the
+ * timeout.
+ */
 export class Impossible extends Error {}
 
-/** Builds on a stage, by commands only; lets time pass until a command is allowed and its work is done. */
+/** Builds a lab by submitting commands, advancing time until each one is allowed and has finished. */
 export class LabBuilder {
   readonly stage: Stage;
   readonly plan: LabPlan;
@@ -60,7 +62,7 @@ export class LabBuilder {
     return this.plan.nodes.slice(0, this.plan.members);
   }
 
-  /** Addresses, service account, disks (W-28 to W-33, L-31). */
+  /** Configures IP addresses, the service account and the disks (W-28 to W-33, L-31). */
   prepareWindows(): void {
     const { nodes, networks, disks } = this.plan;
     for (const [index, node] of nodes.entries())
@@ -83,7 +85,10 @@ export class LabBuilder {
     }
   }
 
-  /** New Server Cluster on the first node, then the others in their order, which is that of their ids (N-31). */
+  /**
+   * Creates the cluster on the first node and adds the others in order, which determines their node IDs
+   * (N-31).
+   */
   buildCluster(): void {
     const { quorum } = this.plan;
     const [first, ...others] = this.#members;
@@ -116,7 +121,9 @@ export class LabBuilder {
       });
   }
 
-  /** MSDTC in the Cluster Group, then Exchange Setup on every node, one after the other (E-34, E-37, E-39a). */
+  /**
+   * Creates MSDTC in the Cluster Group, then runs Exchange Setup on one node at a time (E-34, E-37, E-39a).
+   */
   installExchange(): void {
     const disk = this.plan.quorum === 'disk' ? `Disk ${quorumLetter}:` : 'Disk (MSDTC)';
     if (this.plan.quorum !== 'disk') this.addResource('Cluster Group', { name: disk, type: 'Physical Disk' });
@@ -133,7 +140,7 @@ export class LabBuilder {
     }
   }
 
-  /** Adds one resource with everything that is said of it, offline. */
+  /** Creates a resource with its specified properties and leaves it offline. */
   addResource(group: string, resource: GivenResource): void {
     const { behaviour: _later, ...plain } = resource;
     for (const command of newResourceCommands(this.world, this.plan, group, plain)) this.insist(command);
@@ -174,25 +181,31 @@ export class LabBuilder {
   waitForJobs(node: string): void {
     const row = nodeNamed(this.world, node);
     if (row !== undefined)
-      this.await(`${node} has done its work`, () => runningJobs(this.world, row).length === 0);
+      this.await(`all jobs on ${node} have finished`, () => runningJobs(this.world, row).length === 0);
   }
 
   await(what: string, done: () => boolean): void {
-    if (!passUntil(this.stage, this.world.now + hourMs, done)) throw new Impossible(`never: ${what}`);
+    if (!passUntil(this.stage, this.world.now + hourMs, done))
+      throw new Impossible(`timed out waiting until ${what}`);
   }
 
   insistIf(command: Command | null): void {
     if (command !== null) this.insist(command);
   }
 
-  /** Waits until the command is allowed, and gives it. */
+  /**
+   * Waits until the command is allowed, then submits it. Throws if it is still rejected after 30 simulated
+   * minutes.
+   */
   insist(command: Command): void {
     passUntil(this.stage, this.world.now + hourMs / 2, () => this.stage.query(command).ok);
     const verdict = this.stage.submit(command);
-    if (!verdict.ok) throw new Impossible(`${command.type} is refused: ${reasonText(verdict)}`);
+    if (!verdict.ok) throw new Impossible(`${command.type} was rejected: ${reasonText(verdict)}`);
   }
 
-  /** The wizard gives each shared disk a group of its own (E-28); a case says itself which it has. */
+  /**
+   * Deletes the group that the wizard creates for each shared disk (E-28). Scenarios define their own groups.
+   */
   #freeDisks(): void {
     for (const group of rows(this.world, 'group').filter(({ name }) => name.startsWith('Disk Group '))) {
       this.insist({ type: 'offlineGroup', group: group.name });
@@ -202,7 +215,7 @@ export class LabBuilder {
     }
   }
 
-  /** A connection of its own for each computer's iSCSI initiator, which is logged on for good (T-18). */
+  /** Configures a dedicated iSCSI connection and logs on to the target persistently (T-18). */
   #logOnToArray(node: string, host: number): void {
     this.insist({
       type: 'configureConnection',
@@ -236,7 +249,7 @@ export class LabBuilder {
   }
 }
 
-/** What Exchange Setup does on a node when nothing is changed on its pages. */
+/** Returns the command that runs Exchange Setup on a node with the default settings. */
 export function exchangeSetup(node: string, version: '2000' | null = null): CommandOf<'installExchange'> {
   return {
     type: 'installExchange',
@@ -247,7 +260,10 @@ export function exchangeSetup(node: string, version: '2000' | null = null): Comm
   };
 }
 
-/** The commands that make a resource with everything that is said of it; `before` of its type are made at the same instant. */
+/**
+ * Returns the commands that create and configure a resource. `before` is the number of earlier resources of
+ * the same type in the same batch, which are not yet in `world`.
+ */
 export function newResourceCommands(
   world: World,
   plan: LabPlan,
@@ -274,7 +290,7 @@ export function newResourceCommands(
 
 type Parameters = Extract<Command, { type: 'createResource' }>['parameters'];
 
-/** What the type demands and a case need not say. */
+/** Supplies the parameters that a resource type requires but a scenario can omit. */
 function parametersOf(
   { world, plan }: { readonly world: World; readonly plan: LabPlan },
   { name, type = 'Generic Application', dependsOn = [], disk }: GivenResource,
@@ -293,7 +309,10 @@ function parametersOf(
   return { disk: free[before]?.volume?.letter ?? '' };
 }
 
-/** File Share, Print Spooler and the generic types: something on the node's own volume, so that no case needs a disk for them. */
+/**
+ * Defaults for File Share, Print Spooler and the generic types. They use drive C, so no shared disk is
+ * needed.
+ */
 const programParameters: Readonly<Record<string, (name: string) => Parameters>> = {
   'File Share': (name) => ({ shareName: name, sharePath: `C:\\Shares\\${name}` }),
   'Print Spooler': () => ({ spoolDirectory: 'C:\\Spool' }),
@@ -302,7 +321,7 @@ const programParameters: Readonly<Record<string, (name: string) => Parameters>> 
   'Generic Script': (name) => ({ scriptFilePath: `C:\\Scripts\\${name}.vbs` }),
 };
 
-/** What a System Attendant is told (E-30): a folder on a disk that it depends on. */
+/** Returns the System Attendant parameters, with the data directory on a disk that it depends on (E-30). */
 export function attendantParameters(world: World, dependsOn: readonly string[]): Parameters {
   const disks = dependsOn.map((name) => resourceNamed(world, name)?.parameters.disk);
   const letters = disks.flatMap((disk) => world.entities.disk[disk ?? 'disk:']?.volume?.letter ?? []);

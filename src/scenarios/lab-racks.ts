@@ -1,26 +1,26 @@
 import type { DeviceSetup } from '#domain';
 import { type DeviceModel, deviceModels } from '#levels';
 
-/** The rack in which the machines stand, and where parts from the shelf go. */
+/** The first rack to be filled. Parts from the shelf are also installed here. */
 export const firstRack = 'A';
-/** As high as racks are. */
+/** The height of a standard rack. */
 const RACK_UNITS = 42;
 
-/** Of a device that has no place yet. */
+/** Placeholder values for a device that has not been assigned a rack position. */
 export const unplaced = { model: 'lab', rack: firstRack, unit: 1, heightUnits: 1 } as const;
 
-/** From the floor up: what is heavy is low, and cables come from above. */
+/** Bottom to top. Heavy devices go at the bottom, and cables run from above. */
 const order: readonly DeviceSetup['deviceKind'][] = [
   ...(['storageArray', 'domainController', 'server', 'fcHub', 'fcSwitch', 'hub', 'lanSwitch'] as const),
 ];
 
-/** Puts the machines of a lab into racks as somebody would who has to find them, and what feeds them into one beside. */
+/** Assigns rack positions, grouping devices by kind. Power strips go in an adjacent rack. */
 export function inRacks(
   machines: readonly DeviceSetup[],
   feeds: readonly DeviceSetup[],
 ): readonly DeviceSetup[] {
   const rank = ({ deviceKind }: DeviceSetup) => order.indexOf(deviceKind);
-  // The first of a kind is the uppermost.
+  // The first device of each kind goes on top.
   const upwards = machines.toReversed().toSorted((a, b) => rank(a) - rank(b));
   const placed = stacked(upwards, 0);
   return [...placed, ...stacked(feeds.toReversed(), 1 + Math.max(...placed.map(numberOfRack)))];
@@ -42,7 +42,7 @@ function stacked(devices: readonly DeviceSetup[], firstNumber: number): readonly
 
 const plainUnits: Partial<Record<DeviceSetup['deviceKind'], number>> = { server: 2, storageArray: 3 };
 
-/** The model that has all sockets of the device, or a plain box. */
+/** Selects a model that has all of the device's ports, or falls back to a generic enclosure. */
 function lookOf({ deviceKind, model, ports }: DeviceSetup): Pick<DeviceSetup, 'model' | 'heightUnits'> {
   const fitting = Object.entries<DeviceModel>(deviceModels).find(
     ([, known]) =>

@@ -20,95 +20,100 @@ import { inRacks, unplaced } from './lab-racks.ts';
 import type { Given } from './scenario-schema.ts';
 
 const dayMs = 86_400_000;
-/** The lab is built before the case begins, which is at instant 0 however long the building took. */
+/** The lab is built at negative times, so that the scenario always starts at time 0. */
 export const labBeginsMs = -6 * 3_600_000;
-/** No case lasts that long. */
+/** Longer than any scenario. */
 const deadlineMs = 400 * dayMs;
 
-/** How far the directory is prepared for Exchange (E-39b). */
+/** The stages of preparing Active Directory for Exchange (E-39b). */
 const preparedParts = {
   none: { forestPrepared: false, domainPrepared: false },
   forest: { forestPrepared: true, domainPrepared: false },
   all: { forestPrepared: true, domainPrepared: true },
 } as const;
 
-/** What has to stand in the lab: computers, networks in the order of their adapters, shared disks with the quorum's. */
+/** The contents of a lab. `networks` is in adapter order, and `disks` includes the quorum disk. */
 export interface LabPlan {
   readonly nodes: readonly string[];
-  /** How many of them, from the first on, the cluster has at the case's beginning. */
+  /** The first `members` entries in `nodes` belong to the cluster when the scenario starts. */
   readonly members: number;
   readonly networks: readonly string[];
   readonly quorum: 'disk' | 'local' | 'mns';
-  /** A file share witness for the majority node set (Q-37). */
+  /** Whether the majority node set has a file share witness (Q-37). */
   readonly witness: boolean;
   readonly disks: number;
-  /** Sizes other than the usual one, by the number of the disk. */
+  /** Size overrides, by disk number. */
   readonly disksMb?: Readonly<Record<number, number>>;
-  /** Further shared disks, as they come. */
+  /** Additional, unformatted shared disks. */
   readonly spareDisks: NonNullable<Given['spareDisks']>;
-  /** Computers that are members of no domain. */
+  /** Computers that are not joined to the domain. */
   readonly outsideDomain: readonly string[];
   readonly exchange: boolean;
-  /** Exchange 2000 instead of 2003 (E-77). */
+  /** Selects Exchange 2000. Null selects Exchange 2003 (E-77). */
   readonly version: '2000' | null;
   /** SMTP domains of recipient policies (E-36). */
   readonly recipientPolicies: readonly string[];
-  /** ForestPrep and DomainPrep. */
+  /** Which of ForestPrep and DomainPrep have been run. */
   readonly prepared: keyof typeof preparedParts;
-  /** Editions of Windows of computers that do not run Enterprise (L-1 to L-4). */
+  /** Windows edition overrides, by computer. The default is Enterprise (L-1 to L-4). */
   readonly editions: Readonly<Record<string, WindowsEdition>>;
-  /** Windows components of computers that do not have all of them (E-33). */
+  /** Installed Windows components, by computer. The default is all components (E-33). */
   readonly components: Readonly<Record<string, readonly WindowsComponent[]>>;
   readonly mailboxes: Readonly<Record<string, Mailboxes>>;
-  /** How the disks are reached: a switched fabric by itself, adapters plugged into the array or into a hub, one SCSI bus, or a LAN (T-15 to T-18). */
+  /**
+   * The storage topology: a switched fabric (the default), a direct or hub-based Fibre Channel loop, a SCSI
+   * bus or iSCSI (T-15 to T-18).
+   */
   readonly storage: 'fabric' | 'loop' | 'hub' | 'scsi' | 'iscsi';
-  /** Computers whose hardware is not as that of the others (L-49, L-53). */
+  /** Computers with nonstandard hardware (L-49, L-53). */
   readonly hardware: Readonly<Record<string, 'listedAlone' | 'unlisted' | 'different'>>;
-  /** Computers that are hosts of a load-balanced cluster: they have no shared storage (L-58). */
+  /** NLB hosts, which have no shared storage (L-58). */
   readonly nlbHosts: readonly string[];
-  /** How the users get at their mail; null = nothing is said. */
+  /** The share of users for each client type, or null for the default. */
   readonly clients: ClientShares | null;
   /** Whether there is a parts shelf. */
   readonly shelf: boolean;
-  /** Time of day at the case's instant 0. */
+  /** The time of day at which the scenario starts. */
   readonly startsAt: string;
 }
 
-/** The network that leads to users and gateway. */
+/** Returns the name of the network that connects to clients and the gateway. */
 export function publicNetwork({ networks }: LabPlan): string {
   return networks.find((name) => name === 'public') ?? networks[0] ?? 'public';
 }
 
-/** Name of the switch of a network. */
 export const switchOf = (network: string): string => `SW-${network}`;
-/** Name of the feed of a device: each has one of its own, so that one can lose its power alone. */
+/** Each device has a dedicated power strip, so that it can lose power independently. */
 export const feedOf = (device: string): string => `FEED-${device}`;
-/** The adapter of a computer on a network, as its port is called. */
+/** Returns the port name of the adapter that connects each computer to `network`. */
 export const adapterOn = ({ networks }: LabPlan, network: string): string =>
   `nic${networks.findIndex((name) => name.toLowerCase() === network.toLowerCase()) + 1}`;
-/** Name of the domain controller, which is also the DNS server and holds the witness. */
+/** The domain controller is also the DNS server and hosts the file share witness. */
 export const controllerName = 'DC';
 /** The file share witness (Q-37). */
 export const witnessShare = `\\\\${controllerName}\\witness`;
-/** Name of the array with all shared disks. */
+/** The storage array that provides all shared disks. */
 export const arrayName = 'ARRAY';
-/** The two switches of the storage network. */
+/** The two Fibre Channel switches. */
 export const fabrics = ['FC-A', 'FC-B'] as const;
 
 /** The hub of the lab's arbitrated loop. */
 const hubName = 'FC-HUB';
-/** What the lab calls the LAN of its iSCSI array. */
+/** The name of the iSCSI network. */
 export const storageLan = 'iSCSI';
-/** The address at which that array answers, as it left the factory (T-18). */
+/** The iSCSI array's factory default IP address (T-18). */
 export const portalAddress = '192.168.130.101';
 
-/** Addresses of a network: the public one is that of the directory, each other has a subnet of its own. */
+/**
+ * Returns a host's IP address and mask. The public network uses the domain controller's subnet, and every
+ * other network has its own.
+ */
 export function addressOn(plan: LabPlan, network: string, host: number): { address: string; mask: string } {
   if (network === publicNetwork(plan)) return { address: `10.1.0.${host + 20}`, mask: '255.255.0.0' };
   return { address: `192.168.${plan.networks.indexOf(network) + 10}.${host}`, mask: '255.255.255.0' };
 }
 
-/** A server room that has all that a case needs, wired and switched on, with nothing built on it. */
+/** Creates the hardware setup for a plan, cabled and powered on but not yet configured. */
 export function labSetup(plan: LabPlan): WorldSetup {
   const { nodes, networks, disks, mailboxes } = plan;
   const servers = nodes.map((node, index) => server(plan, node, index));
@@ -163,7 +168,7 @@ export function labSetup(plan: LabPlan): WorldSetup {
   };
 }
 
-/** A domain that is ready for Exchange, with the controller, gateway and public subnet of the course. */
+/** Returns a domain that is prepared for Exchange and uses the same addresses as the course levels. */
 export function exampleDirectory(controller: string): Directory {
   return {
     domain: 'corp.example',
@@ -178,7 +183,7 @@ export function exampleDirectory(controller: string): Directory {
   };
 }
 
-/** Cables of a computer's storage adapters, by adapter. */
+/** Returns both ends of the cable for each of a computer's HBAs. */
 export function fibreCablesOf(
   nodes: readonly string[],
   node: string,
@@ -186,17 +191,17 @@ export function fibreCablesOf(
   return fabrics.map((fabric, index) => [`${node}/hba${index + 1}`, `${fabric}/${nodes.indexOf(node) + 2}`]);
 }
 
-/** The socket of a network's switch for a computer. */
+/** Returns the switch port that connects a computer to a network. */
 export function switchSocket(nodes: readonly string[], node: string, network: string): string {
   return `${switchOf(network)}/${nodes.indexOf(node) + 2}`;
 }
 
-/** The cable of a computer's adapter to the hub. */
+/** Returns both ends of the cable between a computer's HBA and the hub. */
 export function hubCableOf(nodes: readonly string[], node: string): readonly [string, string] {
   return [`${node}/hba1`, `${hubName}/${nodes.indexOf(node) + 2}`];
 }
 
-/** The cable of a computer's iSCSI adapter. */
+/** Returns both ends of a computer's iSCSI cable. */
 export function lanCableOf(nodes: readonly string[], node: string): readonly [string, string] {
   return [`${node}/iscsi1`, switchSocket(nodes, node, storageLan)];
 }
@@ -228,7 +233,7 @@ const listings = { listedAlone: 'alone', unlisted: 'none' } as const;
 function storageAdapters({ storage }: LabPlan, index: number): readonly PartPort[] {
   if (storage === 'iscsi') return sockets('iscsi', 1, 'rj45').map(socket);
   if (storage !== 'scsi') return sockets('hba', 2, 'fc').map(socket);
-  // One end of the bus has to give way (T-15).
+  // The two controllers on the bus need different SCSI IDs (T-15).
   return [{ name: 'scsi1', portKind: 'scsi', label: 'SCSI1', ...(index === 1 ? { scsiId: 6 } : {}) }];
 }
 
@@ -244,7 +249,7 @@ function server(plan: LabPlan, name: string, index: number): DeviceSetup {
   };
 }
 
-/** The computers that have a way to the shared disks. */
+/** Lists the computers that are connected to shared storage. */
 function withStorage({ nodes, nlbHosts }: LabPlan): readonly string[] {
   return nodes.filter((name) => !nlbHosts.includes(name));
 }
@@ -294,7 +299,7 @@ function storageOf(plan: LabPlan): readonly DeviceSetup[] {
     : [{ ...array, ports: [...array.ports, isBetween ? { ...a0, terminated: false } : a0, b0] }];
 }
 
-/** As many as one wants of everything, in a rack that is as high as racks are. */
+/** An unlimited supply of every part, for a full-height rack. */
 const labShelf: Shelf = {
   units: 42,
   devices: Object.entries(deviceModels).map(([model, part]) => ({
@@ -310,7 +315,7 @@ const labShelf: Shelf = {
   cards: Object.entries(cardModels).map(([card, part]) => ({ card, ...part, left: null })),
 };
 
-/** One for each computer and one for the array; eight are on every switch. */
+/** One port per computer plus one for the array, with a minimum of eight. */
 const fibreSockets = ({ nodes }: LabPlan): number => Math.max(8, nodes.length + 1);
 
 function lanSwitch(plan: LabPlan, network: string): DeviceSetup {
@@ -352,7 +357,7 @@ function storageCables(plan: LabPlan): readonly CableSetup[] {
       cable('lan', `${arrayName}/a0`, `${switchOf(storageLan)}/1`),
       ...nodes.map((node) => cable('lan', ...lanCableOf(nodes, node))),
     ];
-  // The bus has two ends, so a third computer finds no socket.
+  // The bus has only two ends, so a third computer cannot be connected.
   if (storage === 'scsi')
     return nodes
       .slice(0, 2)

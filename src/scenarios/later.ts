@@ -2,7 +2,7 @@ import type { ScenarioFault } from './fault-words.ts';
 import type { Expectation, Step } from './scenario-schema.ts';
 import { spanMs } from './spans.ts';
 
-/** When something happens by itself: after a span, or as soon as it is so. */
+/** Triggers a step after a delay or as soon as a condition is met. */
 interface Moment {
   readonly in?: string | undefined;
   readonly when?: Expectation | undefined;
@@ -12,33 +12,32 @@ interface Waiting {
   readonly step: Step;
   readonly atMs: number | null;
   readonly when: Expectation | null;
-  /** Spans that take turns: the fault strikes, is gone, strikes again. */
+  /** The alternating failed and healthy durations of an intermittent fault. */
   readonly flapping: Flapping | null;
 }
 
 type Flapping = NonNullable<NonNullable<Step['fault']>['flapping']>;
 
-/** What happens while a case goes on, without a step of its own. */
+/** Schedules steps that run in the background while a scenario continues. */
 export class Later {
   #waiting: readonly Waiting[] = [];
 
-  /** The next instant at which something happens; infinite where nothing is planned. */
+  /** The time of the next timed step, or infinity if there is none. */
   get nextAtMs(): number {
     return Math.min(...this.#waiting.flatMap(({ atMs }) => atMs ?? []), Number.POSITIVE_INFINITY);
   }
 
-  /** Somebody or something does this step then. */
   plan(step: Step, moment: Moment, nowMs: number): void {
     const atMs = moment.when === undefined ? nowMs + spanMs(moment.in ?? '0s') : null;
     this.#add({ step, atMs, when: moment.when ?? null, flapping: null });
   }
 
-  /** A fault that has struck comes and goes, until it is mended for good. */
+  /** Makes an injected fault clear and recur until it is repaired. */
   flap(fault: ScenarioFault, flapping: Flapping, nowMs: number): void {
     this.#add({ step: { heal: fault }, atMs: nowMs + spanMs(flapping.bad), when: null, flapping });
   }
 
-  /** Mends for good what comes and goes. */
+  /** Stops an intermittent fault from recurring. */
   stop(fault: ScenarioFault): void {
     const name = nameOf(fault);
     this.#waiting = this.#waiting.filter(
@@ -46,7 +45,7 @@ export class Later {
     );
   }
 
-  /** What happens now. It is planned no longer, or for the next turn. */
+  /** Removes and returns the steps that are due, and schedules the next phase of any intermittent fault. */
   take(nowMs: number, isSo: (expected: Expectation) => boolean): readonly Step[] {
     const ready = this.#waiting.filter(({ atMs, when }) =>
       when === null ? (atMs ?? 0) <= nowMs : isSo(when),

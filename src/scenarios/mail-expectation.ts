@@ -13,7 +13,10 @@ import {
 import type { Mismatch } from './hardware.ts';
 import type { Expectation } from './scenario-schema.ts';
 
-/** The users of one storage group: those of its own dismounted stores have no mail, and whatever else hits the server hits all alike. */
+/**
+ * Calculates mailbox access for one storage group's users. A dismounted store affects only its own users. Any
+ * other server problem is spread evenly across all users.
+ */
 function clientsOfGroup(world: World, evs: ExchangeVirtualServer, name: string) {
   const group = storageGroupNamed(evs, name);
   const part = { ...evs, storageGroups: group === undefined ? [] : [group] };
@@ -29,7 +32,7 @@ function clientsOfGroup(world: World, evs: ExchangeVirtualServer, name: string) 
   }));
 }
 
-/** Who has mail now, in per cent of those who are selected (GX-35). */
+/** Checks the percentage of the selected users who can currently access their mailboxes (GX-35). */
 export function lookAtUsers(
   world: World,
   { usersWithMail = {}, atLeast = 0, atMost = 100 }: Expectation,
@@ -42,8 +45,10 @@ export function lookAtUsers(
     )
     .filter(({ client }) => client === (by ?? client));
   const all = chosen.reduce((sum, { users }) => sum + users, 0);
-  if (all === 0) return 'there are no such users';
+  if (all === 0) return 'no users match the selection';
   const served = chosen.reduce((sum, { users, without }) => sum + users - without, 0);
   const percent = Math.round((served * 100_000) / all) / 1_000;
-  return percent >= atLeast && percent <= atMost ? null : `${percent} per cent of them have mail`;
+  return percent >= atLeast && percent <= atMost
+    ? null
+    : `${percent}% of the selected users can access their mailboxes`;
 }

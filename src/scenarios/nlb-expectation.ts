@@ -2,20 +2,23 @@ import { nlbHostNamed, nlbStatus, shareOfHost, type World } from '#domain';
 import type { Mismatch } from './hardware.ts';
 import type { Expectation } from './scenario-schema.ts';
 
-/** Shares are parts of the whole up to 1, and per cent above. */
+/** Values up to 1 are fractions. Larger values are percentages. */
 const part = (number: number): number => (number > 1 ? number / 100 : number);
 
-/** A third of three hosts is a third, whatever numbers make of it. */
+/** Allows for floating-point error in shares such as one third. */
 const slack = 1e-9;
 
-/** How NLB Manager shows a host, and which part of new connections it takes (B-8, B-28a): to the ports of the first rule unless a port is named. */
+/**
+ * Checks a host's status in NLB Manager and its share of new connections (B-8, B-28a). The port defaults to
+ * the start of the first port rule.
+ */
 export function lookAtNlbHost(
   world: World,
   { nlbHost: name = '', port, ...expected }: Expectation,
 ): Mismatch {
   const { nlb } = world;
   const host = nlbHostNamed(world, name);
-  if (nlb === undefined || host === undefined) return `there is no load-balanced host ${name}`;
+  if (nlb === undefined || host === undefined) return `NLB host ${name} does not exist`;
   const status = nlbStatus(world, nlb, host);
   const state = `${status.slice(0, 1).toUpperCase()}${status.slice(1)}`;
   const { state: wanted, stateNot, share } = expected;
@@ -24,5 +27,5 @@ export function lookAtNlbHost(
   const takes = shareOfHost(world, nlb, host, asked);
   const { atLeast = 0, atMost = 1 } = share ?? {};
   const isRight = takes >= part(atLeast) - slack && takes <= part(atMost) + slack;
-  return isRight ? null : `host ${name} takes ${Math.round(takes * 100)} per cent of port ${asked}`;
+  return isRight ? null : `host ${name} handles ${Math.round(takes * 100)}% of the traffic on port ${asked}`;
 }

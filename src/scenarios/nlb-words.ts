@@ -4,7 +4,7 @@ import { type NlbAffinity, type NlbFiltering, type NlbPortRule, nlbActions, nlbP
 const name = z.string().min(1);
 const port = z.number().int().min(0).max(65_535);
 
-/** Spellings of the product beside those of the simulator. */
+/** Maps NLB Manager labels to simulator values. Scenarios can use either. */
 const affinities = { None: 'none', Single: 'single', 'Class C': 'classC' } as const;
 const filterings = {
   'Multiple host': 'multiple',
@@ -25,7 +25,7 @@ const filtering = z.enum([
   'Disabled',
 ]);
 const initialState = z.enum(['started', 'stopped', 'suspended']);
-/** One value for all hosts, or one for each that is named. */
+/** Accepts one value for all hosts, or a map of values by host name. */
 const perHost = <T extends z.ZodType>(value: T) => z.union([value, z.record(name, value)]);
 
 const loads = perHost(z.union([z.number().int(), z.literal('equal')]));
@@ -51,7 +51,7 @@ const host = z.union([
   name,
   z.strictObject({
     name,
-    /** `{name: "H{n}", count: 3}` stands for three hosts. */
+    /** For example, `{name: "H{n}", count: 3}` expands to three hosts. */
     count: z.number().int().min(1).max(33).optional(),
     priority: z.number().int().optional(),
     initialState: initialState.optional(),
@@ -61,7 +61,7 @@ const host = z.union([
   }),
 ]);
 
-/** The load-balanced cluster with which a case begins (B-1 to B-34). */
+/** The NLB cluster in a scenario's initial state (B-1 to B-34). */
 export const nlbSchema = z.strictObject({
   hosts: z.array(host).min(1).max(33),
   portRules: portRules.optional(),
@@ -71,7 +71,7 @@ export const nlbSchema = z.strictObject({
   address: name.optional(),
 });
 
-/** What is done with a load-balanced cluster. */
+/** An action on an NLB cluster. */
 export const nlbStepSchema = z.discriminatedUnion('do', [
   z.strictObject({
     do: z.literal('addHost'),
@@ -99,19 +99,17 @@ export const nlbStepSchema = z.discriminatedUnion('do', [
   }),
 ]);
 
-/** The load-balanced cluster of a case. */
 export type GivenNlb = z.output<typeof nlbSchema>;
-/** One host of it, in full. */
+/** A host in object form, as opposed to a bare name. */
 type GivenNlbHost = Exclude<GivenNlb['hosts'][number], string>;
-/** A step with a load-balanced cluster. */
 export type NlbStep = z.output<typeof nlbStepSchema>;
-/** A port rule as a case says it. */
+/** A port rule as written in a scenario. */
 export type GivenPortRule = z.output<typeof portRule>;
 
 const meant = <T extends string>(word: string, spellings: Readonly<Record<string, T>>): T =>
   spellings[word] ?? (word as T);
 
-/** First and last port of a rule, all where nothing is said. */
+/** Returns a rule's first and last port. Defaults to all ports. */
 function rangeOf({ port: one, ports, from, to }: GivenPortRule): readonly [number, number] {
   if (typeof ports === 'string') {
     const [first = 0, last = first] = ports.split('-').map(Number);
@@ -121,7 +119,10 @@ function rangeOf({ port: one, ports, from, to }: GivenPortRule): readonly [numbe
   return [from ?? single ?? 0, to ?? single ?? from ?? 65_535];
 }
 
-/** A port rule in the engine's words. What is not said is as in the rule that every new cluster has (B-15); without affinity nothing is said of UDP (B-16). */
+/**
+ * Converts a port rule to the engine's format. Omitted fields match the default port rule (B-15), except that
+ * a rule without affinity defaults to TCP only (B-16).
+ */
 export function ruleOf(given: GivenPortRule, common: GivenNlb['affinity'] = undefined): NlbPortRule {
   const [first, last] = rangeOf(given);
   const one = meant<NlbAffinity>(given.affinity ?? common ?? 'single', affinities);
@@ -135,7 +136,7 @@ export function ruleOf(given: GivenPortRule, common: GivenNlb['affinity'] = unde
   };
 }
 
-/** The hosts of a cluster, each in full: without priorities they have those of their order (B-11). */
+/** Expands host names and templates to full host entries. Priorities default to list order (B-11). */
 export function hostsOf({ hosts }: GivenNlb): readonly (GivenNlbHost & { readonly priority: number })[] {
   const all = hosts.flatMap((each): readonly GivenNlbHost[] => {
     if (typeof each === 'string') return [{ name: each }];

@@ -17,7 +17,7 @@ import {
 import { statesOf } from './scenario-states.ts';
 import { serverResources } from './virtual-server.ts';
 
-/** Reads a parsed file of cases. Either all of them or everything that is wrong, each with its place; never half a file. */
+/** Checks a parsed scenario file. Returns either all of its scenarios or all errors with their locations. */
 export function parseScenarios(
   value: unknown,
   locate: Locate,
@@ -37,7 +37,7 @@ export function parseScenarios(
 
 type Named = 'node' | 'network' | 'group' | 'resource' | 'evs';
 
-/** Names of the resources that an EVS has (E-8 to E-17). */
+/** The short names of an EVS's resources (E-8 to E-17). */
 const evsResources = [
   'IP',
   'Name',
@@ -53,7 +53,7 @@ const evsResources = [
   'IMAP4',
 ];
 
-/** Names of groups, resources and EVSs that are given or made on the way. */
+/** Collects the names of the groups, resources and EVSs that exist initially or are created by a step. */
 function namesOf({
   given,
   steps,
@@ -94,14 +94,19 @@ function namesOf({
   };
 }
 
-/** What the shape alone cannot tell: one deed a step, names that exist, words that this build can follow. */
+/**
+ * Checks rules that the schema cannot express: one action per step, existing names, and valid types and
+ * states.
+ */
 class CaseCheck {
   readonly #scenario: ScenarioCase;
   readonly #at: LevelPath;
   readonly #errors: LevelErrors;
   readonly #names: Readonly<Record<Named, readonly string[]>>;
-  /** A line at the prompt may name things anew, and another subnet makes a network. */
-  readonly #namesByLines: boolean;
+  /**
+   * Whether steps can introduce names: a command line can rename objects, and a new subnet creates a network.
+   */
+  readonly #hasDynamicNames: boolean;
 
   constructor(scenario: ScenarioCase, at: LevelPath, errors: LevelErrors) {
     this.#scenario = scenario;
@@ -113,7 +118,7 @@ class CaseCheck {
       network: Object.keys(networks ?? { public: {}, private: {} }),
       ...namesOf(scenario),
     };
-    this.#namesByLines = scenario.steps.some(
+    this.#hasDynamicNames = scenario.steps.some(
       ({ run, connection }) => run !== undefined || connection !== undefined,
     );
   }
@@ -130,13 +135,13 @@ class CaseCheck {
   #checkGroups(): void {
     for (const [index, group] of (this.#scenario.given.groups ?? []).entries()) {
       const at = [...this.#at, 'given', 'groups', index];
-      this.#know('node', group.owner, [...at, 'owner']);
+      this.#checkName('node', group.owner, [...at, 'owner']);
       for (const [place, node] of (group.preferredOwners ?? []).entries())
-        this.#know('node', node, [...at, 'preferredOwners', place]);
+        this.#checkName('node', node, [...at, 'preferredOwners', place]);
       for (const [place, resource] of (group.resources ?? []).entries()) {
         const here = [...at, 'resources', place];
         for (const [owner, node] of (resource.possibleOwners ?? []).entries())
-          this.#know('node', node, [...here, 'possibleOwners', owner]);
+          this.#checkName('node', node, [...here, 'possibleOwners', owner]);
         this.#checkType(resource.type, [...here, 'type']);
       }
     }
@@ -144,7 +149,7 @@ class CaseCheck {
 
   #checkType(type: string | undefined, at: LevelPath): void {
     if (type === undefined || resourceTypeNames.includes(type)) return;
-    this.#unknown('resource type', type, resourceTypeNames, at);
+    this.#reportUnknown('resource type', type, resourceTypeNames, at);
   }
 
   #checkStep(step: Step, at: LevelPath): void {
@@ -163,10 +168,10 @@ class CaseCheck {
 
   #checkSimple(step: Step, at: LevelPath): void {
     const { create, addDependency, set, fault, heal } = step;
-    this.#know('node', typeof step.run === 'object' ? step.run.on : undefined, [...at, 'run', 'on']);
+    this.#checkName('node', typeof step.run === 'object' ? step.run.on : undefined, [...at, 'run', 'on']);
     if (create !== undefined) this.#checkCreation(create, [...at, 'create']);
-    this.#know('resource', addDependency?.from, [...at, 'addDependency', 'from']);
-    this.#know('resource', addDependency?.on, [...at, 'addDependency', 'on']);
+    this.#checkName('resource', addDependency?.from, [...at, 'addDependency', 'from']);
+    this.#checkName('resource', addDependency?.on, [...at, 'addDependency', 'on']);
     for (const word of [
       'pause',
       'resume',
@@ -177,30 +182,31 @@ class CaseCheck {
       'shutdown',
       'reboot',
     ] as const)
-      this.#know('node', step[word], [...at, word]);
-    this.#know('node', typeof step.startService === 'object' ? step.startService.node : step.startService, [
-      ...at,
-      'startService',
-    ]);
-    this.#know('evs', step.removeEvs, [...at, 'removeEvs']);
-    this.#know('evs', step.upgradeEvs, [...at, 'upgradeEvs']);
-    this.#know('node', step.certificate, [...at, 'certificate']);
-    this.#know('node', typeof step.setup === 'object' ? step.setup.node : step.setup, [...at, 'setup']);
+      this.#checkName('node', step[word], [...at, word]);
+    this.#checkName(
+      'node',
+      typeof step.startService === 'object' ? step.startService.node : step.startService,
+      [...at, 'startService'],
+    );
+    this.#checkName('evs', step.removeEvs, [...at, 'removeEvs']);
+    this.#checkName('evs', step.upgradeEvs, [...at, 'upgradeEvs']);
+    this.#checkName('node', step.certificate, [...at, 'certificate']);
+    this.#checkName('node', typeof step.setup === 'object' ? step.setup.node : step.setup, [...at, 'setup']);
     for (const word of ['disks', 'connection', 'install', 'uninstall', 'goexchange'] as const)
-      this.#know('node', step[word]?.node, [...at, word, 'node']);
-    this.#know('node', step.nlb?.host, [...at, 'nlb', 'host']);
-    this.#know('resource', step.fail, [...at, 'fail']);
-    this.#know('group', step.move?.group, [...at, 'move', 'group']);
-    if (step.move?.to !== 'best') this.#know('node', step.move?.to, [...at, 'move', 'to']);
-    this.#oneTarget(set, [...at, 'set'], ['resource', 'group', 'network']);
+      this.#checkName('node', step[word]?.node, [...at, word, 'node']);
+    this.#checkName('node', step.nlb?.host, [...at, 'nlb', 'host']);
+    this.#checkName('resource', step.fail, [...at, 'fail']);
+    this.#checkName('group', step.move?.group, [...at, 'move', 'group']);
+    if (step.move?.to !== 'best') this.#checkName('node', step.move?.to, [...at, 'move', 'to']);
+    this.#checkOneTarget(set, [...at, 'set'], ['resource', 'group', 'network']);
     for (const word of ['online', 'offline', 'delete'] as const) {
-      this.#oneTarget(step[word], [...at, word], ['group', 'resource']);
-      this.#know('group', step[word]?.group, [...at, word, 'group']);
-      this.#know('resource', step[word]?.resource, [...at, word, 'resource']);
+      this.#checkOneTarget(step[word], [...at, word], ['group', 'resource']);
+      this.#checkName('group', step[word]?.group, [...at, word, 'group']);
+      this.#checkName('resource', step[word]?.resource, [...at, word, 'resource']);
     }
     if (set !== undefined) {
       for (const kind of ['resource', 'group', 'network'] as const)
-        this.#know(kind, set[kind], [...at, 'set', kind]);
+        this.#checkName(kind, set[kind], [...at, 'set', kind]);
     }
     for (const [word, part] of Object.entries({ fault, heal })) {
       if (part === undefined) continue;
@@ -208,7 +214,7 @@ class CaseCheck {
         if (part[kind] === undefined && !(word === 'heal' && kind === 'between'))
           this.#errors.add([...at, word], 'key.missing', { key: kind });
       for (const kind of ['node', 'network', 'resource', 'evs'] as const)
-        this.#know(kind, part[kind], [...at, word, kind]);
+        this.#checkName(kind, part[kind], [...at, word, kind]);
     }
   }
 
@@ -216,31 +222,31 @@ class CaseCheck {
     const chosen = selectorsOf(expected);
     if (chosen.length !== 1) this.#errors.add(at, 'expect.one', { found: chosen.join(', ') || '-' });
     for (const kind of ['node', 'network', 'group', 'resource'] as const)
-      this.#know(kind, expected[kind], [...at, kind]);
+      this.#checkName(kind, expected[kind], [...at, kind]);
     for (const kind of ['node', 'group', 'resource', 'network', 'interface', 'nlbHost'] as const) {
       const possible: readonly string[] = statesOf[kind];
       for (const word of ['state', 'stateNot'] as const) {
         const state = expected[word];
         if (expected[kind] !== undefined && state !== undefined && !possible.includes(state))
-          this.#unknown('state', state, possible, [...at, word]);
+          this.#reportUnknown('state', state, possible, [...at, word]);
       }
     }
-    for (const node of expected.heldBy ?? []) this.#know('node', node, [...at, 'heldBy']);
-    this.#know('node', expected.processors?.node, [...at, 'processors', 'node']);
-    this.#know('node', expected.goexchange?.node, [...at, 'goexchange', 'node']);
-    this.#know('evs', expected.usersWithMail?.evs, [...at, 'usersWithMail', 'evs']);
-    this.#know('resource', expected.volume?.resource, [...at, 'volume', 'resource']);
-    this.#know('node', expected.nlbHost, [...at, 'nlbHost']);
-    this.#know('node', expected.analysis?.node, [...at, 'analysis', 'node']);
-    this.#know('node', expected.interface?.node, [...at, 'interface', 'node']);
-    this.#know('network', expected.interface?.network, [...at, 'interface', 'network']);
+    for (const node of expected.heldBy ?? []) this.#checkName('node', node, [...at, 'heldBy']);
+    this.#checkName('node', expected.processors?.node, [...at, 'processors', 'node']);
+    this.#checkName('node', expected.goexchange?.node, [...at, 'goexchange', 'node']);
+    this.#checkName('evs', expected.usersWithMail?.evs, [...at, 'usersWithMail', 'evs']);
+    this.#checkName('resource', expected.volume?.resource, [...at, 'volume', 'resource']);
+    this.#checkName('node', expected.nlbHost, [...at, 'nlbHost']);
+    this.#checkName('node', expected.analysis?.node, [...at, 'analysis', 'node']);
+    this.#checkName('node', expected.interface?.node, [...at, 'interface', 'node']);
+    this.#checkName('network', expected.interface?.network, [...at, 'interface', 'network']);
   }
 
   #checkCreation({ resource, group, evs, virtualServer }: NonNullable<Step['create']>, at: LevelPath): void {
     if (resource === undefined) {
-      this.#oneTarget({ group, evs, virtualServer }, at, ['group', 'evs', 'virtualServer']);
+      this.#checkOneTarget({ group, evs, virtualServer }, at, ['group', 'evs', 'virtualServer']);
       const server = named<GivenVirtualServer>(virtualServer);
-      this.#know('group', server?.inGroup, [...at, 'virtualServer', 'inGroup']);
+      this.#checkName('group', server?.inGroup, [...at, 'virtualServer', 'inGroup']);
       const application = named<GivenResource>(server?.application);
       if (application !== undefined)
         this.#checkType(application.type, [...at, 'virtualServer', 'application', 'type']);
@@ -248,11 +254,11 @@ class CaseCheck {
     }
     if (typeof resource === 'object') this.#checkType(resource.type, [...at, 'resource', 'type']);
     if (group === undefined) this.#errors.add(at, 'key.missing', { key: 'group' });
-    else this.#know('group', typeof group === 'string' ? group : group.name, [...at, 'group']);
+    else this.#checkName('group', typeof group === 'string' ? group : group.name, [...at, 'group']);
   }
 
-  /** A step that names nothing would do nothing, and nobody would notice. */
-  #oneTarget<K extends string>(
+  /** Requires exactly one target, because a step without a target would silently do nothing. */
+  #checkOneTarget<K extends string>(
     target: { readonly [W in K]?: unknown } | undefined,
     at: LevelPath,
     kinds: readonly K[],
@@ -262,13 +268,13 @@ class CaseCheck {
     if (named.length !== 1) this.#errors.add(at, 'step.one', { found: named.join(', ') || '-' });
   }
 
-  #know(kind: Named, name: string | undefined, at: LevelPath): void {
-    if (name === undefined || (this.#namesByLines && kind !== 'node')) return;
+  #checkName(kind: Named, name: string | undefined, at: LevelPath): void {
+    if (name === undefined || (this.#hasDynamicNames && kind !== 'node')) return;
     if (!this.#names[kind].some((known) => known.toLowerCase() === name.toLowerCase()))
-      this.#unknown(kind, name, this.#names[kind], at);
+      this.#reportUnknown(kind, name, this.#names[kind], at);
   }
 
-  #unknown(what: string, name: string, known: readonly string[], at: LevelPath): void {
+  #reportUnknown(what: string, name: string, known: readonly string[], at: LevelPath): void {
     const meant = nearest(name, known);
     if (meant === null) this.#errors.add(at, 'name.unknown', { what, name, known: known.join(', ') });
     else this.#errors.add(at, 'name.unknownMeant', { what, name, meant });

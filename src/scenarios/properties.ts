@@ -5,12 +5,12 @@ import { spanMs } from './spans.ts';
 type ResourceWords = Partial<GivenResource> & Pick<NewProperties, 'threshold'>;
 type GroupWords = Pick<GivenGroup, 'preferredOwners' | 'failover' | 'failback' | 'antiAffinity'>;
 
-/** Leaves out what was not said: a command takes no undefined. */
+/** Removes undefined properties, which commands do not accept. */
 export function said<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as never;
 }
 
-/** The command that gives a resource the insides that a case wants; null when it says nothing. */
+/** Returns the command that scripts a resource's behavior, or null if no behavior is specified. */
 export function behaviourCommand(
   resource: string,
   { behaviour }: Pick<ResourceWords, 'behaviour'>,
@@ -27,14 +27,14 @@ export function behaviourCommand(
   return { type: 'scriptResource', resource, behaviour: said({ ...rest, ...times }) as ResourceBehaviour };
 }
 
-/** All commands that set what a case says of a resource. */
+/** Returns the commands that set a resource's specified properties and behavior. */
 export function resourceCommands(resource: string, words: ResourceWords): readonly Command[] {
   return [resourceCommand(resource, words), behaviourCommand(resource, words)].filter(
     (command) => command !== null,
   );
 }
 
-/** The command that sets what a case says of a resource; null when it says nothing. */
+/** Returns the command that sets a resource's properties, or null if none are specified. */
 export function resourceCommand(
   resource: string,
   words: ResourceWords,
@@ -57,7 +57,7 @@ export function resourceCommand(
   return Object.keys(fields).length === 0 ? null : { type: 'setResourceProperties', resource, ...fields };
 }
 
-/** The command that sets what a case says of a group; null when it says nothing (P-1 to P-5). */
+/** Returns the command that sets a group's properties, or null if none are specified (P-1 to P-5). */
 export function groupCommand(group: string, words: GroupWords): CommandOf<'setGroupProperties'> | null {
   const { preferredOwners, failover, failback, antiAffinity } = words;
   const fields = said({
@@ -74,7 +74,7 @@ function toFailback(word: NonNullable<GroupWords['failback']>): Failback {
   return typeof word === 'string' ? { kind: word } : { kind: 'window', ...word };
 }
 
-/** three choices of the property sheet in two words. */
+/** Maps two flags to the three restart options on the property sheet. */
 function restartAction({ restart, affectGroup }: ResourceWords): RestartAction | undefined {
   if (restart === undefined && affectGroup === undefined) return undefined;
   if (restart === false) return 'doNotRestart';

@@ -1,6 +1,6 @@
 import type { Verdict } from '#domain';
 
-/** Why a command was refused, as a case names it: the code, with its values. */
+/** Formats a rejection as its reason code followed by its parameter values. */
 export function reasonText({ reason, params }: Extract<Verdict, { ok: false }>): string {
   const values = Object.values(params).join(', ');
   return values === '' ? reason : `${reason} (${values})`;

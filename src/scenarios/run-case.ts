@@ -23,40 +23,39 @@ import type { Expectation, GivenEvs, ScenarioCase, Step } from './scenario-schem
 import { spanMs } from './spans.ts';
 import { commandsOf } from './step-commands.ts';
 
-/** Why a case failed. */
+/** Details of the step at which a scenario failed. */
 export interface StepFailure {
-  /** Number of the step from 1; 0 = what is given cannot be. */
+  /** The 1-based step number, or 0 if the initial state could not be built. */
   readonly step: number;
-  /** The step as it stands in the file. */
+  /** The step as written in the file. */
   readonly wanted: unknown;
-  /** How it was instead. */
+  /** A description of the actual result. */
   readonly was: string;
-  /** Ms after the case's beginning. */
+  /** The time since the start of the scenario. */
   readonly atMs: number;
   /** The last ten events. */
   readonly events: readonly CaseEvent[];
 }
 
-/** Something that happened, by the case's own clock. */
+/** An event, timed relative to the start of the scenario. */
 export interface CaseEvent {
   readonly atMs: number;
   readonly type: DomainEvent['type'];
   readonly data: Readonly<Record<string, string | number | boolean>>;
 }
 
-/** What became of a case. */
 export interface CaseResult {
   readonly id: string;
   readonly cites: readonly string[];
   readonly failure: StepFailure | null;
-  /** Everything that happened after the case began. */
+  /** All events since the start of the scenario. */
   readonly trace: readonly CaseEvent[];
 }
 
 const lastEvents = 10;
 const dayMs = 86_400_000;
 
-/** Goes through the steps, in a lab of its own or from the state of another; stops at the first that is not as it should be. */
+/** Runs a scenario in a new lab, or in a copy of `built`, and stops at the first step that fails. */
 export function runCase(scenario: ScenarioCase, built = buildGiven(scenario)): CaseResult {
   const { id, cites = [] } = scenario;
   if (!built.ok) {
@@ -74,18 +73,21 @@ export function runCase(scenario: ScenarioCase, built = buildGiven(scenario)): C
   return { id, cites, failure: null, trace: runner.trace() };
 }
 
-/** Does steps in a lab, one after the other; says of each what was wrong, or null. */
+/** Returns a function that runs one step in the lab and returns a failure description, or null on success. */
 export function stepsIn(lab: Lab): (step: Step) => Mismatch {
   const runner = new Runner(lab);
   return (step) => runner.take(step);
 }
 
-/** Whether a case's code means this refusal: by the reason's own name or by the error that the product answers with. */
+/** Whether an expected code matches a rejection, either by reason name or by Windows error number. */
 function isCodeOf(reason: ReasonCode, code: string | number | undefined): boolean {
   return code === undefined || code === reason || Number(code) === codeOfReason(reason);
 }
 
-/** Nothing is left to do: what heals has healed by itself, a new group has been made where it belongs, a cable is out already. */
+/**
+ * Whether a rejection only means that there is nothing to do. For example, the fault has already cleared, the
+ * new group is already on its owner, or the cable is already unplugged.
+ */
 function isMoot(step: Step, verdict: Verdict): boolean {
   if (verdict.ok) return false;
   const { reason } = verdict;
@@ -103,10 +105,10 @@ class Runner {
   readonly #lostAtStart: Since['lostAtStart'];
   #lastFault: number;
   #lastRequest: number;
-  /** How many events there were before the last step that gave something. */
+  /** The number of events before the latest action step. */
   #eventsBefore = 0;
   readonly #toStart = new Set<string>();
-  readonly #later = new Later();
+  readonly #scheduler = new Later();
 
   constructor(lab: Lab) {
     this.#lab = lab;
@@ -115,7 +117,7 @@ class Runner {
     this.#lostAtStart = lossesNow(lab.stage.world());
   }
 
-  /** The case's own time. */
+  /** The time since the start of the scenario. */
   get atMs(): number {
     return this.#world.now;
   }
@@ -128,21 +130,21 @@ class Runner {
     }));
   }
 
-  /** Does one step; what was wrong, or null. */
+  /** Runs one step. Returns a failure description, or null on success. */
   take(step: Step): Mismatch {
     const { wait, at, clock, expect, within, never, always, refused, colleague, fault } = step;
-    if (wait !== undefined) return this.#passTo(this.atMs + spanMs(wait));
-    if (at !== undefined) return this.#passTo(spanMs(at));
-    if (clock !== undefined) return this.#passTo(this.atMs + this.#msUntil(clock));
+    if (wait !== undefined) return this.#advanceTo(this.atMs + spanMs(wait));
+    if (at !== undefined) return this.#advanceTo(spanMs(at));
+    if (clock !== undefined) return this.#advanceTo(this.atMs + this.#msUntil(clock));
     if (expect !== undefined) return mismatch(this.#world, expect, this.#since);
     if (within !== undefined) return this.#within(within);
     if (always !== undefined) return this.#always(always);
     if (never !== undefined) return this.#never(never);
-    if (refused !== undefined) return this.#mustBeRefused(refused);
-    if (colleague !== undefined) this.#later.plan(colleague.step, colleague, this.atMs);
+    if (refused !== undefined) return this.#expectRejection(refused);
+    if (colleague !== undefined) this.#scheduler.plan(colleague.step, colleague, this.atMs);
     else if (fault?.in !== undefined || fault?.when !== undefined)
-      this.#later.plan({ fault: { ...fault, in: undefined, when: undefined } }, fault, this.atMs);
-    else return this.#give(step);
+      this.#scheduler.plan({ fault: { ...fault, in: undefined, when: undefined } }, fault, this.atMs);
+    else return this.#runAction(step);
     return null;
   }
 
@@ -159,45 +161,45 @@ class Runner {
     };
   }
 
-  /** A state that the step before left again at this very instant counts as well. */
+  /** Also accepts a transient state that the previous step entered and left at the current time. */
   #within({ time, expect }: NonNullable<Step['within']>): Mismatch {
     const { events, now } = this.#world;
     const sinceEvent = now === this.#lastRequest ? this.#eventsBefore : events.length;
-    const became = this.#passUntil(time, () => this.#momentsOf(expect, sinceEvent).includes(null));
+    const became = this.#advanceUntil(time, () => this.#checkStates(expect, sinceEvent).includes(null));
     return became ? null : mismatch(this.#world, expect, this.#since);
   }
 
   #always({ for: span, expect }: NonNullable<Step['always']>): Mismatch {
     const sinceEvent = this.#world.events.length;
-    const broken = () => this.#momentsOf(expect, sinceEvent).find((moment) => moment !== null) ?? null;
-    this.#passUntil(span, () => broken() !== null);
+    const broken = () => this.#checkStates(expect, sinceEvent).find((moment) => moment !== null) ?? null;
+    this.#advanceUntil(span, () => broken() !== null);
     return broken();
   }
 
   #never({ for: span, expect }: NonNullable<Step['never']>): Mismatch {
     const sinceEvent = this.#world.events.length;
-    const became = this.#passUntil(span, () => this.#momentsOf(expect, sinceEvent).includes(null));
-    return became ? 'it became so' : null;
+    const became = this.#advanceUntil(span, () => this.#checkStates(expect, sinceEvent).includes(null));
+    return became ? 'the condition became true' : null;
   }
 
-  /** How it is now, and how it was for a moment since an event. */
-  #momentsOf(expect: Expectation, sinceEvent: number): readonly Mismatch[] {
+  /** Checks the current state and every state since event index `sinceEvent`. */
+  #checkStates(expect: Expectation, sinceEvent: number): readonly Mismatch[] {
     return [mismatch(this.#world, expect, this.#since), ...passed(this.#world, expect, sinceEvent)];
   }
 
-  #give(step: Step): Mismatch {
+  #runAction(step: Step): Mismatch {
     this.#eventsBefore = this.#world.events.length;
     if (step.fault !== undefined) this.#lastFault = this.#world.now;
-    if (step.fault?.flapping !== undefined) this.#later.flap(step.fault, step.fault.flapping, this.atMs);
-    if (step.heal !== undefined) this.#later.stop(step.heal);
+    if (step.fault?.flapping !== undefined) this.#scheduler.flap(step.fault, step.fault.flapping, this.atMs);
+    if (step.heal !== undefined) this.#scheduler.stop(step.heal);
     this.#lastRequest = this.#world.now;
     const evs = named<GivenEvs>(step.create?.evs);
-    if (evs !== undefined) return this.#makeEvs(evs);
+    if (evs !== undefined) return this.#createEvs(evs);
     if (step.run !== undefined) {
       const { exitCode } = typeLine(this.#lab, step.run);
-      return isFailure(exitCode) ? `it ends with error ${exitCode}` : null;
+      return isFailure(exitCode) ? `the command failed with error ${exitCode}` : null;
     }
-    if (step.powerOn !== undefined && this.#shutsDown(step.powerOn)) {
+    if (step.powerOn !== undefined && this.#isShuttingDown(step.powerOn)) {
       this.#toStart.add(step.powerOn);
       return null;
     }
@@ -205,75 +207,76 @@ class Runner {
     for (const command of commandsOf(step, this.#world, plan)) {
       if (isMoot(step, stage.query(command))) continue;
       const verdict = stage.submit(command);
-      if (!verdict.ok) return `it is refused: ${reasonText(verdict)}`;
+      if (!verdict.ok) return `the step was rejected: ${reasonText(verdict)}`;
     }
     return null;
   }
 
-  /** An EVS can only be made while its name and its disk are online (E-29), so a few seconds pass. */
-  #makeEvs(evs: GivenEvs): Mismatch {
+  /** Takes a few simulated seconds, because the network name and disk must come online first (E-29). */
+  #createEvs(evs: GivenEvs): Mismatch {
     try {
       buildEvs(new LabBuilder(this.#lab.stage, this.#lab.plan), evs);
       return null;
     } catch (problem) {
-      if (problem instanceof Impossible) return `it is refused: ${problem.message}`;
+      if (problem instanceof Impossible) return `the step was rejected: ${problem.message}`;
       throw problem;
     }
   }
 
-  /** Tries the step on a stage beside the case's own: what is refused changes nothing, nor does what was allowed before it. */
-  #mustBeRefused({ step, code }: NonNullable<Step['refused']>): Mismatch {
+  /** Runs the step on a copy of the lab, so that commands accepted before the rejection have no effect. */
+  #expectRejection({ step, code }: NonNullable<Step['refused']>): Mismatch {
     const trial: Lab = { ...this.#lab, stage: bareStage(this.#world) };
     if (step.run !== undefined) return lineMustBeRefused(trial, step.run, code);
     const evs = named<GivenEvs>(step.create?.evs);
-    if (evs !== undefined) return new Runner(trial).#makeEvs(evs) === null ? 'it is allowed' : null;
+    if (evs !== undefined) return new Runner(trial).#createEvs(evs) === null ? 'the step was accepted' : null;
     const commands = commandsOf(step, this.#world, this.#lab.plan);
-    if (commands.length === 0) return 'the step gives no command';
+    if (commands.length === 0) return 'the step produced no commands';
     for (const command of commands) {
       if (isMoot(step, trial.stage.query(command))) continue;
       const verdict = trial.stage.submit(command);
-      if (!verdict.ok) return isCodeOf(verdict.reason, code) ? null : `it is refused: ${reasonText(verdict)}`;
+      if (!verdict.ok)
+        return isCodeOf(verdict.reason, code) ? null : `the step was rejected: ${reasonText(verdict)}`;
     }
-    return 'it is allowed';
+    return 'the step was accepted';
   }
 
-  #shutsDown(node: string): boolean {
+  #isShuttingDown(node: string): boolean {
     return deviceStatus(this.#world, deviceId(node)) === 'shuttingDown';
   }
 
-  /** Starts computers that were still shutting down when somebody wanted to switch them on. */
-  #startThoseOff(): void {
+  /** Starts computers whose `powerOn` step was deferred because they were still shutting down. */
+  #startPendingComputers(): void {
     for (const node of this.#toStart) {
-      if (this.#shutsDown(node)) continue;
+      if (this.#isShuttingDown(node)) continue;
       this.#toStart.delete(node);
       for (const command of commandsOf({ powerOn: node }, this.#world, this.#lab.plan))
         this.#lab.stage.submit(command);
     }
   }
 
-  /** What is refused to whoever does it by himself changes nothing. */
-  #doWhatWaited(): void {
+  /** Runs the scheduled steps that are due. Rejections are ignored. */
+  #runDueSteps(): void {
     const isSo = (expected: Expectation) => mismatch(this.#world, expected, this.#since) === null;
-    for (const step of this.#later.take(this.atMs, isSo)) this.#give(step);
+    for (const step of this.#scheduler.take(this.atMs, isSo)) this.#runAction(step);
   }
 
-  #passTo(atMs: number): Mismatch {
-    if (atMs < this.atMs) return `that instant has passed: it is ${this.atMs} ms`;
-    this.#passUntilMs(atMs, () => false);
+  #advanceTo(atMs: number): Mismatch {
+    if (atMs < this.atMs) return `the specified time has already passed (current time: ${this.atMs} ms)`;
+    this.#advanceUntilMs(atMs, () => false);
     return null;
   }
 
-  #passUntil(span: string, done: () => boolean): boolean {
-    return this.#passUntilMs(this.#world.now + spanMs(span), done);
+  #advanceUntil(span: string, done: () => boolean): boolean {
+    return this.#advanceUntilMs(this.#world.now + spanMs(span), done);
   }
 
-  #passUntilMs(untilMs: number, done: () => boolean): boolean {
+  #advanceUntilMs(untilMs: number, done: () => boolean): boolean {
     const look = () => {
-      this.#startThoseOff();
-      this.#doWhatWaited();
+      this.#startPendingComputers();
+      this.#runDueSteps();
       return done();
     };
-    for (let next = this.#later.nextAtMs; next < untilMs; next = this.#later.nextAtMs) {
+    for (let next = this.#scheduler.nextAtMs; next < untilMs; next = this.#scheduler.nextAtMs) {
       if (passUntil(this.#lab.stage, next, look)) return true;
       if (this.atMs < next) return false;
     }
@@ -282,11 +285,11 @@ class Runner {
 
   #msUntil(clock: string): number {
     const now = (this.#world.startsAtMs + this.#world.now) % dayMs;
-    return (timeOfDayMs(clock) - now + dayMs) % dayMs || dayMs; // the next one, never this very instant
+    return (timeOfDayMs(clock) - now + dayMs) % dayMs || dayMs; // Always the next occurrence, never now.
   }
 }
 
-/** Types a line on a node, the first that is Up where none is named, and gives what it asks for. */
+/** Runs a command line on the specified node, or on the first node that is Up, and submits its commands. */
 function typeLine(
   { stage, plan }: Lab,
   given: NonNullable<Step['run']>,
@@ -308,8 +311,8 @@ function lineMustBeRefused(
   code: string | number | undefined,
 ): Mismatch {
   const { exitCode, verdicts } = typeLine(lab, line);
-  if (!isFailure(exitCode)) return 'it is allowed';
+  if (!isFailure(exitCode)) return 'the step was accepted';
   const reasons = verdicts.flatMap((verdict) => (verdict.ok ? [] : [verdict.reason]));
   const fits = code === exitCode || reasons.some((reason) => isCodeOf(reason, code));
-  return fits || code === undefined ? null : `it ends with error ${exitCode}`;
+  return fits || code === undefined ? null : `the command failed with error ${exitCode}`;
 }

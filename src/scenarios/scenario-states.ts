@@ -1,13 +1,12 @@
 import { z } from 'zod';
 
 const nodeState = z.enum(['Up', 'Down', 'Paused', 'Joining', 'Unknown', 'Evicted']);
-/** States of a group. */
 export const groupState = z.enum(['Online', 'Offline', 'Failed', 'Partially Online', 'Pending']);
 const resourceState = z.enum(['Online', 'Offline', 'Failed', 'Online Pending', 'Offline Pending']);
 const networkState = z.enum(['Up', 'Down', 'Partitioned', 'Unavailable']);
 const interfaceState = z.enum(['Up', 'Failed', 'Unreachable', 'Unavailable']);
 
-/** B-28a. */
+/** The host states that NLB Manager shows (B-28a). */
 const nlbHostState = z.enum([
   'Converged',
   'Converging',
@@ -19,7 +18,7 @@ const nlbHostState = z.enum([
   'Pending',
 ]);
 
-/** A state of anything. */
+/** Accepts the states of all object kinds. */
 export const anyState = z.enum([
   ...new Set([
     ...nodeState.options,
@@ -31,7 +30,7 @@ export const anyState = z.enum([
   ]),
 ]);
 
-/** The states that each kind of thing can be in; a state of another kind is a slip, not an expectation. */
+/** The valid states for each object kind, used to reject expectations that name another kind's state. */
 export const statesOf = {
   node: nodeState.options,
   group: groupState.options,

@@ -1,7 +1,7 @@
 import type { World } from '#domain';
 import type { LabPlan } from './lab-setup.ts';
 
-/** What commands are made for: the cluster as it stands, and the lab around it. */
+/** The current world and lab plan, which are needed to convert a step to commands. */
 export interface Scene {
   readonly world: World;
   readonly plan: LabPlan;

@@ -120,7 +120,7 @@ const deeds: Deeds = {
   heal: healCommands,
 };
 
-/** The commands that a step stands for, given one after the other at the same instant. */
+/** Converts a step to commands, which are submitted in order without advancing time. */
 export function commandsOf(step: Step, world: World, plan: LabPlan): readonly Command[] {
   const [word] = Object.keys(step) as (keyof Step)[];
   const deed = word === undefined ? undefined : deeds[word];
@@ -131,7 +131,10 @@ function isHung(node: string, { world }: Scene): boolean {
   return deviceStatus(world, deviceId(node)) === 'hung';
 }
 
-/** Starts a computer; gives it its power back where that was lost, and leaves alone what runs or starts already. Out of a hang leads only the held button. */
+/**
+ * Starts a computer, first restoring its power or forcing it off if it has stopped responding. Does nothing
+ * if it is already running or starting.
+ */
 function switchOn(node: string, { world }: Scene): readonly Command[] {
   const status = deviceStatus(world, deviceId(node));
   if (status === 'on' || status === 'starting') return [];
@@ -140,14 +143,14 @@ function switchOn(node: string, { world }: Scene): readonly Command[] {
   return status === 'noPower' ? [{ type: 'healFault', ...deadDevice(feedOf(node)) }, press] : [press];
 }
 
-/** The System Attendant of an EVS by its name; what a case calls it when it is not there. */
+/** Returns the name of an EVS's System Attendant resource, or the default name if it does not exist. */
 function attendantName(world: World, name: string): string {
   const evs = evsNamed(world, name);
   const attendant = evs === undefined ? undefined : attendantOf(world, evs);
   return attendant?.name ?? `SA (${name})`;
 }
 
-/** A new disk goes into a server that is off, which then starts from the CD. */
+/** Powers off the server, replaces its system disk and boots it from the CD. */
 function newSystemDisk(node: string, { world }: Scene): readonly Command[] {
   const isOff = deviceStatus(world, deviceId(node)) === 'off';
   return [
@@ -162,7 +165,10 @@ function dependenciesOf(world: World, resource: string): readonly string[] {
   return (row?.dependsOn ?? []).map((id) => world.entities.resource[id]?.name ?? '');
 }
 
-/** What makes a group or a resource; an EVS takes time and is made by the runner. */
+/**
+ * Converts a `create` step to commands. Creating an EVS takes simulated time, so the runner handles that
+ * case.
+ */
 function creationOf(
   { resource, group, evs, virtualServer }: NonNullable<Step['create']>,
   scene: Scene,
@@ -188,7 +194,10 @@ function creationOf(
   ];
 }
 
-/** What makes one group with everything that is said of it; the product makes it where it wants, so it moves empty. */
+/**
+ * Creates and configures a group. The cluster chooses the initial owner, so the group is moved while still
+ * empty.
+ */
 function newGroupCommands(whole: GivenGroup): readonly Command[] {
   const { name, owner, preferredOwners = [] } = whole;
   const rest = groupCommand(name, whole);
@@ -215,7 +224,7 @@ function propertiesOf(
   ];
 }
 
-/** Puts a network at its place, from 1, among the others. */
+/** Moves a network to a 1-based position in the priority order. */
 function priorityCommand(world: World, network: string, priority: number): Command {
   const order = (world.cluster?.networkPriority ?? []).map((id) => world.entities.network[id]?.name ?? '');
   const others = order.filter((name) => name !== network);

@@ -3,8 +3,8 @@ import { sizeMb } from '#levels';
 import type { GivenEvs } from './scenario-schema.ts';
 
 /**
- * Size of each mailbox store of a virtual server, and of the disk that leaves so much room beside them. Null where sizes are no
- * subject of the case: there a store is as large as its mailboxes make it.
+ * Returns the size of each mailbox store on an EVS and the disk size that leaves the requested free space.
+ * Returns null if the scenario does not depend on sizes, in which case the mailbox count determines them.
  */
 export function sizesOf(
   { storeSize, free, storageGroups = 1 }: GivenEvs,

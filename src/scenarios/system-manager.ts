@@ -46,13 +46,13 @@ const fields = z.strictObject({
   publicServer: name.optional(),
 });
 
-/** A deed in Exchange System Manager as a case says it. */
+/** An Exchange System Manager action as written in a scenario. */
 export type SystemManagerDeed = z.output<typeof fields>;
 
-/** What System Manager does; a deed lacks nothing and has nothing that it cannot use. */
+/** Requires each action to have all of its required fields and no others. */
 export const systemManagerSchema = fields.refine(
   (deed) => parseCommand(commandValue(deed, 'A')).ok,
-  'a field is missing or does not belong to this deed',
+  'Include all required fields and remove any that do not apply to this action.',
 );
 
 const firstGroup = 'First Storage Group';
@@ -68,7 +68,7 @@ const storeDeeds: readonly string[] = [
   'setDefaultPublicStore',
 ];
 
-/** What is not said is what a new server has: its first storage group, its mailbox store. */
+/** Omitted names default to a new server's first storage group and mailbox store. */
 function commandValue({ do: type, on, ...rest }: SystemManagerDeed, node: string): unknown {
   const { server, toServer = server } = rest;
   const group = { storageGroup: firstGroup };
@@ -89,7 +89,7 @@ function commandValue({ do: type, on, ...rest }: SystemManagerDeed, node: string
   };
 }
 
-/** The command of a deed, given on this node unless the case names another. */
+/** Converts a step to a command that runs on `node`, unless the step specifies `on`. */
 export function systemManagerCommand(deed: SystemManagerDeed, node: string): Command {
   const command = parseCommand(commandValue(deed, node));
   if (!command.ok) throw new Error(command.error.message);

@@ -5,10 +5,12 @@ import type { LabPlan } from './lab-setup.ts';
 import { groupCommand, said } from './properties.ts';
 import type { GivenResource, GivenVirtualServer } from './scenario-schema.ts';
 
-/** Names of the resources that the wizard makes for a virtual server. */
+/** Returns the names of the resources that the wizard creates for a virtual server. */
 export const serverResources = (name: string): readonly string[] => [`IP (${name})`, `Name (${name})`];
 
-/** The Cluster Application wizard's command (U-25), and what a case says of the application besides. */
+/**
+ * Returns the Cluster Application Wizard command (U-25), followed by commands that configure the application.
+ */
 export function virtualServerCommands(
   server: GivenVirtualServer,
   { world, plan }: { readonly world: World; readonly plan: LabPlan },

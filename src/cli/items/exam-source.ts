@@ -6,13 +6,13 @@ import { readOwnContent, stockOf } from './own-stock.ts';
 import { proveApart } from './prove-apart.ts';
 import { readStock } from './read-stock.ts';
 
-/** What a class server makes sittings of: the exams of the product, and those that lie beside its data. */
+/** Provides the built-in exams and the data folder's custom exams to a class server. */
 export function examSource(
   folder: string,
   levelOf: (id: string) => CompiledLevel | null,
   output: Output,
 ): ExamSource {
-  // All questions take a second to read, so they are read when the first sitting is made.
+  // Reading all questions takes about a second, so defer it until they are first needed.
   let known: Stock | null = null;
   const builtIn = () => {
     known ??= readStock();

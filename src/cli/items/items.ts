@@ -16,12 +16,15 @@ export interface ItemsOptions {
   readonly data?: string;
 }
 
-/** `items`: proves the keys of all questions, and that the exams can be held; or the keys in the files that are named. Exit 0 proved, 1 a key is wrong, 2 a file is. */
+/**
+ * Runs `sim items`, which validates all answer keys and exams, or only the keys in the specified files.
+ * Returns 0 on success, 1 if an answer key is wrong, or 2 if a file is invalid.
+ */
 export function items(files: readonly string[], { only, data }: ItemsOptions, output: Output): number {
   if (data !== undefined && !existsSync(data))
     return reportUsage(output, {
-      message: `There is no folder "${data}".`,
-      remedy: "Use --data with the class server's data folder.",
+      message: `The folder "${data}" was not found.`,
+      remedy: "Set --data to the class server's data folder.",
     });
   const objectives = objectivesWith(data);
   if (!objectives.ok) return reportLevelErrors(output, objectives.error);
@@ -46,8 +49,8 @@ export function items(files: readonly string[], { only, data }: ItemsOptions, ou
   }
   if (only !== undefined && written.length === 0 && wrong.length === 0)
     return reportUsage(output, {
-      message: `There is no question ${only}.`,
-      remedy: 'Write its id after --only.',
+      message: `The question "${only}" was not found.`,
+      remedy: 'Set --only to the ID of an existing question.',
     });
   if (isAll && wrong.length === 0) {
     const exams = readExams({
@@ -71,7 +74,7 @@ export function items(files: readonly string[], { only, data }: ItemsOptions, ou
     ))
       output.line(line);
   }
-  output.line(`${written.length} items, ${faults.length} wrong keys.`);
+  output.line(`Questions checked: ${written.length}. Answer key errors: ${faults.length}.`);
   return faults.length === 0 ? exitCodes.ok : exitCodes.notWon;
 }
 
@@ -84,7 +87,7 @@ function customErrors(folder: string): readonly LevelError[] {
   return [...levelErrors, ...errors, ...skipped];
 }
 
-/** What questions can be about, with what a folder adds. */
+/** Reads the built-in exam objectives and any custom ones in the data folder. */
 function objectivesWith(folder: string | undefined): ReturnType<typeof readObjectives> {
   const builtIn = readObjectives();
   const own = folder === undefined ? ok([]) : ownObjectives(folder);
@@ -93,7 +96,8 @@ function objectivesWith(folder: string | undefined): ReturnType<typeof readObjec
 
 function faultText({ item, option, isRight, failure }: KeyFault): string {
   if (option === null)
-    return `${item}: cannot be played: ${JSON.stringify(failure?.wanted)}: ${failure?.was}`;
-  if (!isRight) return `${item}, option ${option}: is called wrong, and it holds`;
-  return `${item}, option ${option}: is called right, but ${JSON.stringify(failure?.wanted)} was: ${failure?.was}`;
+    return `${item}: The setup failed at ${JSON.stringify(failure?.wanted)}. Actual result: ${failure?.was}`;
+  if (!isRight)
+    return `${item}, option ${option}: This option is marked as incorrect, but it passes in the simulator.`;
+  return `${item}, option ${option}: This option is marked as correct, but ${JSON.stringify(failure?.wanted)} failed. Actual result: ${failure?.was}`;
 }

@@ -4,7 +4,9 @@ import { pathIn } from '../folders.ts';
 import { readYamlFile } from '../yaml-source.ts';
 import { examRoom } from './read-exams.ts';
 
-/** How many levels train each objective, how many of them an exam can draw, and its questions; then the gaps by name. */
+/**
+ * Formats the number of levels, labs and questions per exam objective, then lists the objectives with gaps.
+ */
 export function objectiveTable(
   objectives: readonly ExamObjective[],
   items: readonly Pick<Item, 'objective'>[],
@@ -12,20 +14,20 @@ export function objectiveTable(
 ): readonly string[] {
   const named = {
     levels: levelFolders.flatMap(trainedIn),
-    rooms: levelFolders.flatMap(examRoom).flatMap((room) => room.objectives),
-    items: items.map(({ objective }) => objective),
+    labs: levelFolders.flatMap(examRoom).flatMap((room) => room.objectives),
+    questions: items.map(({ objective }) => objective),
   };
   const ids = objectives.map(({ id }) => id).toSorted();
   const width = Math.max(...ids.map((id) => id.length));
   const row = (first: string, cells: readonly (string | number)[]) =>
-    first.padEnd(width) + cells.map((cell) => String(cell).padStart(8)).join('');
+    first.padEnd(width) + cells.map((cell) => String(cell).padStart(11)).join('');
   const countsOf = (id: string) => Object.values(named).map((all) => all.filter((one) => one === id).length);
   const missingIn = (all: readonly string[]) => ids.filter((id) => !all.includes(id)).join(', ') || 'none';
   return [
     row('objective', Object.keys(named)),
     ...ids.map((id) => row(id, countsOf(id))),
-    `Without a room: ${missingIn(named.rooms)}`,
-    `Without items: ${missingIn(named.items)}`,
+    `Objectives without a lab: ${missingIn(named.labs)}`,
+    `Objectives without questions: ${missingIn(named.questions)}`,
   ];
 }
 

@@ -14,10 +14,10 @@ import { practiceItem } from './read-stock.ts';
 
 type Read<T> = Result<T, readonly LevelError[]>;
 
-/** The questions that a training centre has in the folder of its class server. */
+/** Lists the custom question files in a class server's data folder. */
 export const ownItems = (folder: string): readonly string[] => yamlFilesIn(pathIn(folder, 'items'));
 
-/** What its exams ask for besides what those of the product do. */
+/** Reads the custom exam objectives in a data folder. */
 export function ownObjectives(folder: string): ReturnType<typeof readObjectives> {
   const exams = pathIn(folder, 'exams');
   return existsSync(pathIn(exams, OBJECTIVES)) ? readObjectives(exams) : ok([]);
@@ -58,7 +58,7 @@ export function readOwnContent(builtIn: Stock, folder: string): OwnContent {
   return { stock: { ...stock, exams }, errors, skipped };
 }
 
-/** Like `readOwnContent`, but any error fails the whole folder. */
+/** Like `readCustomContent`, but fails if any file has an error. */
 export function readOwnStock(builtIn: Stock, folder: string): Read<Stock> {
   const { stock, errors } = readOwnContent(builtIn, folder);
   return stock === null || errors.length > 0 ? err(errors) : ok(stock);
@@ -85,13 +85,13 @@ function skippedFiles(folder: string): readonly LevelError[] {
   );
 }
 
-/** The folders of the levels that it has added. */
+/** Lists the custom level folders, except those that have the ID of a built-in level. */
 export function ownLevels(folder: string): readonly string[] {
   const builtIn = builtInLevels();
   return [...customLevelFolders(folder)].flatMap(([id, path]) => (builtIn.includes(id) ? [] : [path]));
 }
 
-/** All that an exam draws from; those of the product know nothing of a folder. */
+/** Returns the question bank for an exam. Built-in exams never draw from custom content. */
 export function stockOf(examId: string, builtIn: Stock, own: Stock | null): Stock {
   return own?.exams.some(({ id }) => id === examId) === true ? own : builtIn;
 }

@@ -4,7 +4,10 @@ import { exitCodes } from '../output.ts';
 
 const PATIENCE_MS = 60_000;
 
-/** Plays each answer to a question in a process of its own: a class must not wait for it. Null when there is no such question. */
+/**
+ * Validates a question's answer key in a child process, so that the class server is not blocked. Returns null
+ * if the question does not exist.
+ */
 export function proveApart(id: string, folder: string): Promise<Proof | null> {
   const [program = ''] = process.argv.slice(1);
   const words = [...process.execArgv, program, 'sim', 'items', `--only=${id}`, `--data=${folder}`];
@@ -14,7 +17,7 @@ export function proveApart(id: string, folder: string): Promise<Proof | null> {
       if (code === exitCodes.badInput) return done(null);
       if (code !== exitCodes.ok && code !== exitCodes.notWon) return failed(error ?? new Error(said));
       const holds = code === exitCodes.ok;
-      // The last line counts them.
+      // Omit the last line, which is the summary.
       done({ holds, faults: holds ? [] : said.trim().split('\n').slice(0, -1) });
     });
   });

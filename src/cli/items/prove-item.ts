@@ -4,23 +4,22 @@ import type { LevelError, Locate } from '#levels';
 import { type CaseResult, openRoom, parseScenarios, runCase } from '#scenarios';
 import { roomOf } from './room-of.ts';
 
-/** Why the key of an item is wrong. */
+/** A mismatch between a question's answer key and the simulator. */
 export interface KeyFault {
   readonly item: string;
-  /** Null: the item itself cannot be played. */
+  /** Null if the question's own setup fails. */
   readonly option: string | null;
   readonly isRight: boolean;
   readonly failure: CaseResult['failure'];
 }
 
-/** Something that is played to its end; whether it gets there is known from the key. */
+/** One possible answer, its simulation steps, and whether the answer key expects them to succeed. */
 interface Trial {
   readonly option: string;
   readonly steps: readonly unknown[];
   readonly isRight: boolean;
 }
 
-/** Every order of a list. */
 function ordersOf<T>(list: readonly T[]): readonly (readonly T[])[] {
   if (list.length < 2) return [list];
   return list.flatMap((first, place) => ordersOf(list.toSpliced(place, 1)).map((rest) => [first, ...rest]));
@@ -30,14 +29,14 @@ const trialsOf: Readonly<Record<ItemKind, (item: Item) => readonly Trial[]>> = {
   single: choices,
   multiple: choices,
   hotArea: choices,
-  /** One order reaches the goal, and no other. */
+  /** Only the listed order must reach the goal. */
   sequence: ({ options, goal = [] }) =>
     ordersOf(options).map((order) => ({
       option: order.map(({ id }) => id).join(', '),
       steps: [...order.flatMap((option) => option.do ?? []), ...goal],
       isRight: order.every((option, place) => option === options[place]),
     })),
-  /** What belongs to an option is so after it, and after no other. */
+  /** An option's checks must pass after its own actions and fail after those of every other option. */
   match: ({ options }) =>
     options.flatMap((option) =>
       options.map((partner) => ({
@@ -56,7 +55,7 @@ function choices({ options, goal = [] }: Item): readonly Trial[] {
   }));
 }
 
-/** Plays each way to answer an item: all that is wrong with its key, or with the way in which it is written. */
+/** Simulates every possible answer and returns the answer key errors. Fails if the question is malformed. */
 export function proveItem(item: Item, locate: Locate): Result<readonly KeyFault[], readonly LevelError[]> {
   const { id, kind, cites, given, steps = [] } = item;
   const trials = trialsOf[kind](item);

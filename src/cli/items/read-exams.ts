@@ -10,20 +10,20 @@ import { examsRoot, OBJECTIVES } from './read-items.ts';
 
 type Read<T> = Result<T, readonly LevelError[]>;
 
-/** The levels that can be rooms of an exam: where the coach leads from the start, nothing is examined. */
+/** Lists the built-in levels that can be exam labs. Levels that start with the coach on are excluded. */
 export const examRooms = (): readonly ExamRoom[] =>
   builtInLevels().flatMap((level) => examRoom(join(levelsRoot, level)));
 
-/** The same of one folder. */
+/** Returns a level folder as a list with one exam lab, or an empty list if the level is not eligible. */
 export function examRoom(folder: string): readonly ExamRoom[] {
-  // What is wrong in a level is reported with the level.
+  // Errors in the level are reported when it is compiled.
   const {
     id,
     coach,
     certification = [],
     course,
   } = (readYamlFile(pathIn(folder, 'level.yaml')).value ?? {}) as Partial<WrittenLevel>;
-  // A task names the level, and the level is found by its folder.
+  // Exam tasks look up a level by folder name, so the ID must match it.
   return id !== basename(folder) ||
     coach === 'on' ||
     typeof course?.minutes !== 'number' ||
@@ -47,10 +47,10 @@ export function readExams(stock: Omit<Stock, 'exams'>): Read<readonly Exam[]> {
   return wrong.length > 0 ? err(wrong) : ok(exams);
 }
 
-/** To read a case study and answer its questions. */
+/** The time allowed for reading a case study and answering its questions. */
 const CASE_MINUTES = 5;
 
-/** An exam that can be held: there is as much as it asks for, and time for it. */
+/** Reads an exam and checks that it has enough questions, labs and time. */
 export function readExam(path: string, { objectives, items, rooms }: Omit<Stock, 'exams'>): Read<Exam> {
   const file = readYamlFile(path);
   if (file.problems.length > 0) return err(file.problems);
@@ -85,7 +85,7 @@ export function readExam(path: string, { objectives, items, rooms }: Omit<Stock,
     longest += minutes.slice(0, task.rooms).reduce((sum, one) => sum + one, 0);
     longest += task.items / 2 + (task.cases ?? 0) * CASE_MINUTES;
   }
-  // Whoever knows the answers must be able to finish: half a minute a question, and the longest rooms.
+  // A prepared candidate must be able to finish, assuming 30 seconds per question and the longest labs.
   if (exam.minutes < longest)
     errors.add(['exam', 'minutes'], 'value.range', {
       bound: '≥',

@@ -6,16 +6,15 @@ import { pathIn, yamlFilesIn } from '../folders.ts';
 import { levelsRoot } from '../load-level.ts';
 import { readYamlFile } from '../yaml-source.ts';
 
-/** Questions lie beside the levels, in the checkout and in the package alike. */
+/** The question folder is next to the level folder, both in the repository and in the package. */
 const root = dirname(levelsRoot);
 
-/** The folder of exams and of what they ask for. */
+/** The folder that contains the built-in exams and their objectives. */
 export const examsRoot = join(root, 'exams');
 
-/** The file beside the exams that says what they ask for. */
 export const OBJECTIVES = 'objectives.yaml';
 
-/** An item with the way to its place in its file. */
+/** A question and a function that returns its location in the source file. */
 export interface WrittenItem {
   readonly item: Item;
   readonly locate: Locate;
@@ -23,16 +22,15 @@ export interface WrittenItem {
 
 type Read<T> = Result<T, readonly LevelError[]>;
 
-/** The files that come with the product. */
 export const builtInItems = (): readonly string[] => yamlFilesIn(join(root, 'items'));
 
-/** What the examinations ask for. */
+/** Reads the exam objectives. */
 export function readObjectives(folder = examsRoot): Read<readonly ExamObjective[]> {
   const read = readSyllabus(folder);
   return read.ok ? ok(read.value.objectives) : read;
 }
 
-/** The same, and what they ask for beyond the product. */
+/** Reads the exam objectives, along with the exam topics that the product does not cover. */
 export function readSyllabus(folder = examsRoot): Read<Syllabus> {
   const file = readYamlFile(pathIn(folder, OBJECTIVES));
   if (file.problems.length > 0) return err(file.problems);
@@ -41,7 +39,7 @@ export function readSyllabus(folder = examsRoot): Read<Syllabus> {
   return shape === null ? err(errors.list) : ok(shape);
 }
 
-/** A hot area needs a screen, and on it a control with its deed for each option. */
+/** Checks that a hot area question has a screen, and a control and an action for each option. */
 function checkAreas({ screen, options }: Item, at: LevelPath, errors: LevelErrors): void {
   if (screen === undefined) errors.add(at, 'key.missing', { key: 'screen' });
   for (const [place, option] of options.entries())
@@ -49,7 +47,7 @@ function checkAreas({ screen, options }: Item, at: LevelPath, errors: LevelError
       if (option[key] === undefined) errors.add([...at, 'options', place], 'key.missing', { key });
 }
 
-/** The items of one file, or all that is wrong with it. */
+/** Reads the questions in a file, or returns all of the file's errors. */
 export function readItems(path: string, objectives: readonly ExamObjective[]): Read<readonly WrittenItem[]> {
   const file = readYamlFile(path);
   if (file.problems.length > 0) return err(file.problems);
@@ -82,6 +80,6 @@ export function readItems(path: string, objectives: readonly ExamObjective[]): R
             errors.add([...at, 'text', language, part], 'key.missing', { key: id });
   }
   if (errors.list.length > 0) return err(errors.list);
-  // Steps were put together anew: what is wrong in them is told with the place of the item.
+  // Validation recombines the steps, so errors in them are reported at the question's location.
   return ok(found.map(({ item, at: [, ...path] }) => ({ item, locate: () => file.locate(path) })));
 }

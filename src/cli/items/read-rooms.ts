@@ -3,7 +3,7 @@ import { builtInItems, readItems, readObjectives } from './read-items.ts';
 import { sound } from './read-stock.ts';
 import { roomOf } from './room-of.ts';
 
-/** Every state that can be entered from a page, by the name in its address. */
+/** Reads the simulator setup for trying each built-in question, keyed by question ID. */
 export function readRooms(): Readonly<Record<string, GivenRoom>> {
   const objectives = sound(readObjectives());
   const written = builtInItems().flatMap((path) => sound(readItems(path, objectives)));

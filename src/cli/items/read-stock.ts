@@ -5,7 +5,7 @@ import { levelErrorText } from '../output.ts';
 import { examRooms, readExams } from './read-exams.ts';
 import { builtInItems, readItems, readSyllabus, type WrittenItem } from './read-items.ts';
 
-/** A question without what proves its key. */
+/** Converts a question to the form that the browser uses, without the steps that validate its answer key. */
 export function practiceItem({ item }: WrittenItem): PracticeItem {
   const { id, kind, objective, point, study, screen, given, steps = [], options, text } = item;
   return {
@@ -24,7 +24,7 @@ export function practiceItem({ item }: WrittenItem): PracticeItem {
   };
 }
 
-/** Each question brings the story that it is about: it may be asked alone. */
+/** Copies the case study text into the question, because the question can be asked on its own. */
 const withStory = (text: Item['text'], study: NonNullable<Item['study']>): PracticeItem['text'] =>
   Object.fromEntries(
     Object.entries(text).map(([language, words]) => {
@@ -33,7 +33,9 @@ const withStory = (text: Item['text'], study: NonNullable<Item['study']>): Pract
     }),
   );
 
-/** Questions, rooms and exams as a browser gets them. Throws with everything that is wrong in them. */
+/**
+ * Reads the built-in questions, labs and exams in the form that the browser uses. Throws if any are invalid.
+ */
 export function readStock(): Stock {
   const { objectives, outside } = sound(readSyllabus());
   const items = builtInItems().flatMap((path) => sound(readItems(path, objectives)).map(practiceItem));
@@ -41,7 +43,7 @@ export function readStock(): Stock {
   return { ...stock, exams: sound(readExams(stock)) };
 }
 
-/** What was read. Throws with everything that is wrong in it. */
+/** Returns the result's value, or throws an error that lists all of its errors. */
 export function sound<T>(read: Result<T, readonly LevelError[]>): T {
   if (!read.ok) throw new Error(read.error.map(levelErrorText).join('\n'));
   return read.value;

@@ -1,7 +1,9 @@
 import type { Item } from '#exam';
 import type { GivenRoom } from '#scenarios';
 
-/** The room in which a question plays. All ways to answer it begin there, so its steps have been checked with them. */
+/**
+ * Returns a question's simulator setup. The cast is safe because answer key validation checks the same steps.
+ */
 export function roomOf({ given, steps = [], goal = [], options }: Item): GivenRoom {
   const deeds = options.flatMap((option) => (option.do === undefined ? [] : [[option.id, option.do]]));
   const checks = [...goal, ...options.flatMap(({ holds = [] }) => holds)];
