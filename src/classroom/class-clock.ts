@@ -1,16 +1,17 @@
 import type { ClassPace, Order } from './messages.ts';
 
-/** How time passes in a class now. */
+/** The current speed and simulated time of a class. */
 export interface ClassTime {
   readonly pace: ClassPace;
-  /** Simulated ms that the class has reached, when it has one clock. */
+  /** Simulated time in ms. Applies only to a class with a shared clock. */
   readonly at: number;
 }
 
 /**
- * The time of a class, read from its orders alone: whoever comes late or had no line comes to the same.
+ * Computes the class time from the instructor's speed changes alone, so that trainees who join late or were
+ * offline get the same result.
  *
- * @param wall the server's clock now, in ms
+ * @param serverNow the server's wall-clock time in ms
  */
 export function classTime(orders: readonly Order[], wall: number): ClassTime {
   let at = 0;

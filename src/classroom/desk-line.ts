@@ -1,44 +1,45 @@
 import type { Desk } from './desk.ts';
 import type { Down, Kept, LineState, WhyOver } from './messages.ts';
 
-/** An open line: text goes out, and nothing is promised. */
+/** An open socket. Message delivery is not guaranteed. */
 export interface Wire {
   send(text: string): void;
   close(): void;
 }
 
-/** What a line needs of the world outside. */
+/** The network, clock and timer functions that a connection depends on. */
 export interface LineHost {
-  /** Calls the server. */
+  /** Connects to the server. */
   open(on: { opened(): void; heard(text: string): void; closed(): void }): Wire;
-  /** Wall-clock ms. */
+  /** Returns the wall-clock time in ms. */
   now(): number;
-  /** Calls back once after so many ms; returns the way to stop that. */
+  /** Schedules a callback and returns a function that cancels it. */
   later(callback: () => void, ms: number): () => void;
-  /** From 0 to 1. */
+  /** Returns a random number between 0 and 1. */
   random(): number;
 }
 
-/** What the line tells those around it. */
 export interface LineEvents {
   onState(state: LineState): void;
   onOver(why: WhyOver): void;
 }
 
-/** Shortest and longest wait before calling again, in ms. Jitter keeps a whole class from calling at once. */
+/**
+ * The initial and maximum reconnect delays. Jitter is added so that a class does not reconnect all at once.
+ */
 const CALL_AGAIN_MS = { first: 200, longest: 5000 };
-/** By how much each wait is longer than the one before: doubled, the last alone would be as long as the break. */
+/** Less than 2, because doubling would make the last delay as long as the outage itself. */
 const LONGER = 1.5;
-/** A line on which nothing was answered for this long is dead. */
+/** The socket is closed if a message is not acknowledged within this time. */
 const PATIENCE_MS = 10_000;
-/** How often a desk tells of itself while only time passes. */
+/** How often a desk sends its state while simulated time is advancing. */
 const TELL_EVERY_MS = 1000;
-/** And while nothing at all happens: the trainer sees that it is there. */
+/** How often an idle desk resends its state, so that the instructor sees it as online. */
 const STILL_HERE_MS = 10_000;
 
 /**
- * The line from a desk to the class server. Play never waits for it: what is not acknowledged is sent again, from where
- * the server says that it is.
+ * A desk's connection to the class server. It never blocks the game: unacknowledged log entries are resent
+ * from the position that the server reports.
  */
 export class DeskLine {
   private readonly desk: Desk;
@@ -47,11 +48,10 @@ export class DeskLine {
   private readonly events: LineEvents;
   private wire: Wire | null = null;
   private waitMs = CALL_AGAIN_MS.first;
-  /** How much the server has; null while it has not said so. */
+  /** The log position that the server has stored, or null until the server reports it. */
   private kept: Kept | null = null;
-  /** When a message went out that is not yet answered. */
+  /** When the unacknowledged message was sent, or null if there is none. */
   private askedAt: number | null = null;
-  /** The last message that went out, and when. */
   private told = { text: '', at: 0 };
   private shown: LineState = { isUp: false, waitsSince: null };
   private isClosed = false;
@@ -67,7 +67,7 @@ export class DeskLine {
     this.tick();
   }
 
-  /** Sends what is new without waiting for the next time. */
+  /** Sends pending changes without waiting for the next interval. */
   tell(): void {
     if (this.askedAt !== null) return;
     const news = this.desk.news(this.kept ?? { attempt: 0, seq: 0 });
@@ -126,12 +126,12 @@ export class DeskLine {
         this.kept = { attempt: message.attempt, seq: message.seq };
         this.askedAt = null;
         this.desk.acknowledge(this.kept);
-        // What came meanwhile, or the next piece of a long log.
+        // Send any entries that were added in the meantime, or the next chunk of a long log.
         if (this.desk.hasDeedsAfter(this.kept)) this.tell();
         else this.show({ waitsSince: null });
         return;
       case 'orders':
-        // What lies between is missing: a new greeting brings it.
+        // If earlier commands are missing, reconnect to fetch them.
         if (!this.desk.take(message)) this.wire?.close();
         else this.tell();
         return;

@@ -1,24 +1,23 @@
 import { lostUserMs, totalUsers, usersWithoutMail } from '#domain/selectors';
 import { fullLog, type Session } from '#session';
 
-/** What a trainer sees of a desk at a glance, read from its world. */
+/** The summary of a trainee's run that the instructor dashboard shows. */
 export interface DeskRow {
   readonly now: number;
   readonly outcome: 'running' | 'won' | 'lost';
   readonly withoutMail: number;
-  /** People who have mail, and all who should have it. */
+  /** The number of users who can access their mailboxes, out of `users`. */
   readonly served: number;
   readonly users: number;
   readonly lostUserMs: number;
-  /** The objective that is worked on; null when all are met. */
+  /** The ID of the current objective, or null if all objectives are met. */
   readonly objective: string | null;
   readonly met: number;
   readonly objectives: number;
-  /** What the trainer did with the trainee's keyboard. */
+  /** The number of commands that the instructor issued while controlling the desk. */
   readonly helped: number;
 }
 
-/** Reads the row of a desk. */
 export function deskRow(session: Session): DeskRow {
   const { world } = session.frame();
   const { objectives, outcome } = world.goal;

@@ -19,12 +19,12 @@ import {
 } from './messages.ts';
 import { ObeyingSession } from './obeying.ts';
 
-/** What a desk keeps besides its run, and together with it. */
+/** The desk state that is saved together with the run. */
 export interface DeskMemory {
-  /** The orders for this seat, and the number of the newest that the class had then. */
+  /** The instructor commands for this seat. `have` is the last class-wide command number received. */
   readonly orders: readonly Order[];
   readonly have: number;
-  /** Attempts that were ended by beginning anew. */
+  /** The number of attempts that had ended as of the last restart. */
   readonly restarts: number;
   /** Earlier attempts that the server has not fully acknowledged, oldest first. */
   readonly unsent?: readonly AttemptLog[];
@@ -34,15 +34,18 @@ export interface DeskMemory {
 
 type AttemptLog = LogMessage & RecordedRun;
 
-/** The number of a run's attempt: going back in time ends one, since what the server has can only grow. */
+/**
+ * Returns the current attempt number. Rewinding starts a new attempt, because the server's log is
+ * append-only.
+ */
 export function attemptOf({ restarts }: Pick<DeskMemory, 'restarts'>, session: Session): number {
   return restarts + session.takenBack() + 1;
 }
 
-/** Characters of a message that are not entries. */
+/** The number of characters reserved for message fields other than the log entries. */
 const ENVELOPE = 2000;
 
-/** As many entries from the first on as fit into one message. */
+/** Returns as many leading entries as fit in one message. */
 function fitting(entries: readonly LogEntry[]): readonly LogEntry[] {
   let room = LONGEST_MESSAGE - ENVELOPE;
   const past = entries.findIndex((entry) => {
@@ -52,10 +55,10 @@ function fitting(entries: readonly LogEntry[]): readonly LogEntry[] {
   return past === -1 ? entries : entries.slice(0, Math.max(1, past));
 }
 
-/** A trainee's place as the engine sees it: a run, the trainer's orders in it, and what is to be told of both. */
+/** A trainee's side of a class. Applies instructor commands to the run and builds updates for the server. */
 export class Desk {
   readonly session: Session;
-  /** What the pacer moves. */
+  /** The session wrapper that the pacer advances. */
   readonly timed: ObeyingSession;
   isHandRaised = false;
   isLent = false;
@@ -67,8 +70,8 @@ export class Desk {
   private readonly now: () => number;
 
   /**
-   * @param onOrders is told of orders that have just come
-   * @param now wall-clock ms
+   * @param onCommands called with newly received instructor commands
+   * @param now returns the wall-clock time in ms
    */
   constructor(
     session: Session,
@@ -84,7 +87,7 @@ export class Desk {
     this.onOrders = onOrders;
     this.now = now;
     this.timed = new ObeyingSession(session, () => this.kept.orders);
-    // After a restart, the instructor's faults must strike before the trainee can act, even while paused.
+    // After a restart, inject the instructor's faults before the trainee can act, even while paused.
     this.timed.obey();
   }
 
@@ -96,7 +99,7 @@ export class Desk {
     return { t: 'hello', token, have: this.kept.have, simVersion };
   }
 
-  /** Takes orders over; false when some between are missing. */
+  /** Applies a batch of instructor commands. Returns false if earlier commands are missing. */
   take({ after, upTo, orders }: Extract<Down, { t: 'orders' }>): boolean {
     const { have } = this.kept;
     if (after > have) return false;
@@ -107,7 +110,7 @@ export class Desk {
     return true;
   }
 
-  /** How far the server's clock is ahead of this one. */
+  /** Sets how far the server's clock is ahead of the local clock. */
   setClock(aheadMs: number): void {
     this.aheadMs = aheadMs;
   }
@@ -120,7 +123,10 @@ export class Desk {
     return attemptOf(this.kept, this.session);
   }
 
-  /** The memory for the next attempt. The current attempt is queued, so that restarting offline cannot erase it. */
+  /**
+   * Returns the state for the next attempt. The current attempt is queued so that an offline restart cannot
+   * erase it.
+   */
   memoryAnew(): DeskMemory {
     return { ...this.kept, restarts: this.attempt(), unsent: [...this.kept.unsent, this.whole()] };
   }

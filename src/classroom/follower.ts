@@ -7,7 +7,7 @@ import type { Doubt, LogEntry, Order } from './messages.ts';
 /** Replays a trainee's log as it arrives, and checks that each command came from someone entitled to issue it. */
 export class Follower {
   readonly session: Session;
-  /** The numbers of the instructor's orders that have appeared in the log. */
+  /** The numbers of the instructor commands that have appeared in the log. */
   private readonly given = new Set<number>();
 
   /** @param session for a migrated run, the session at the point of migration */
@@ -16,10 +16,10 @@ export class Follower {
   }
 
   /**
-   * Applies further entries, then advances to `end.now`, where the world must have `end.hash`. Entries from before a
-   * migration are already part of the session, so only their authors are checked.
+   * Applies further entries, then advances to `end.now`, where the world's hash must equal `end.hash`.
+   * Entries from before a migration are already part of the session, so only their authors are checked.
    *
-   * @param orders every order addressed to this seat
+   * @param orders every instructor command addressed to this seat
    */
   take(
     entries: readonly LogEntry[],

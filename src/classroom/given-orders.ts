@@ -2,26 +2,30 @@ import type { Command } from '#domain';
 import { canonical } from '#kernel';
 import type { LogEntry, Order } from './messages.ts';
 
-/** An order that does something in the room. What a trainer says and how fast time passes stand in no log. */
+/**
+ * An instructor command that changes the simulation. Messages and speed changes are not logged and are
+ * excluded.
+ */
 export interface Deed {
   readonly n: number;
-  /** Simulated instant before which it does not come; 0: at once. */
+  /** The earliest simulated time at which the command runs. 0 means immediately. */
   readonly at: number;
   readonly command: Command;
-  /** Equal for equal commands. */
+  /** The canonical form of `command`, for comparison. */
   readonly key: string;
-  /** It was taken back, and so stands only in logs that had it before. */
+  /** Whether the command was canceled. If so, it appears only in logs in which it had already run. */
   readonly isWithdrawn: boolean;
 }
 
-/** The numbers of the orders that were taken back. */
+/** Returns the numbers of the instructor commands that were canceled. */
 export function withdrawnIn(orders: readonly Order[]): ReadonlySet<number> {
   return new Set(orders.flatMap(({ withdraw }) => withdraw ?? []));
 }
 
 /**
- * Those that do something, as they fall due: what is wanted at once does not wait for what was planned before it. Those that
- * were taken back are the last: an entry that could stand for one of them and for another stands for the other.
+ * Returns the simulation commands sorted by due time, so that an immediate command does not wait for one that
+ * was scheduled earlier. Canceled commands sort last, so that a log entry matches an active command if
+ * possible.
  */
 export function deedsIn(orders: readonly Order[]): readonly Deed[] {
   const withdrawn = withdrawnIn(orders);
@@ -37,7 +41,10 @@ export function deedsIn(orders: readonly Order[]): readonly Deed[] {
     );
 }
 
-/** Adds to `given` the deed that an entry of the trainer stands for; false when he gave no such order. */
+/**
+ * Adds the command that matches a log entry to `applied`. Returns false if the instructor issued no such
+ * command.
+ */
 export function tickOff(
   { at, command }: Pick<LogEntry, 'at' | 'command'>,
   deeds: readonly Deed[],
@@ -49,7 +56,7 @@ export function tickOff(
   return deed !== undefined;
 }
 
-/** The numbers of the orders that a log holds. */
+/** Returns the numbers of the instructor commands that appear in a log. */
 export function givenIn(log: readonly LogEntry[], deeds: readonly Deed[]): Set<number> {
   const given = new Set<number>();
   for (const entry of log) if (entry.actor === 'instructor') tickOff(entry, deeds, given);

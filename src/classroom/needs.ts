@@ -1,6 +1,6 @@
 import type { AttemptResult, DeskOverview } from './messages.ts';
 
-/** Why a trainer should look at a desk, the most urgent first. */
+/** Desk statuses, sorted by how urgently they need the instructor's attention. */
 export const needs = [
   'hand',
   'doubt',
@@ -15,12 +15,12 @@ export const needs = [
 ] as const;
 export type Need = (typeof needs)[number];
 
-/** No word from a desk for this long: its line is down. */
+/** A desk that has sent no message for this long is considered offline. */
 const SILENT_MS = 25_000;
 /** A trainee who has done nothing for this long may be stuck. */
 const IDLE_MS = 5 * 60_000;
 
-/** What a desk needs now. `clock`: the server's wall-clock ms. */
+/** @param clock the server's wall-clock time in ms */
 export function needOf(desk: DeskOverview, clock: number): Need {
   if (desk.isHandRaised) return 'hand';
   if (desk.doubt !== null) return 'doubt';
@@ -32,7 +32,7 @@ export function needOf(desk: DeskOverview, clock: number): Need {
   return clock - (desk.acted ?? desk.heard) > IDLE_MS ? 'idle' : 'fine';
 }
 
-/** The desks in the order in which somebody should go round; in one state by minutes lost. */
+/** Sorts desks by urgency, then by downtime. Desks with a pending seat request come first. */
 export function byNeed(desks: readonly DeskOverview[], clock: number): readonly DeskOverview[] {
   const lost = ({ row }: DeskOverview) => row?.lostUserMs ?? 0;
   return desks.toSorted(

@@ -1,5 +1,5 @@
-/** The name of somebody who has not said one: the same in every language. */
+/** Returns a language-neutral name for a trainee who has not provided one. */
 export const numberedName = (count: number): string => `#${count}`;
 
-/** Whether a seat still has such a name: then its trainee may choose one. */
+/** Whether a name is a placeholder, which the trainee is allowed to replace. */
 export const isNumberedName = (name: string): boolean => /^#\d+$/.test(name);

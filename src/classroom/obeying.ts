@@ -4,14 +4,17 @@ import { type Deed, deedsIn, givenIn } from './given-orders.ts';
 import type { Order } from './messages.ts';
 
 /**
- * A session in which the trainer's deeds come at their instants: time never passes one that waits. Which are still to come
- * is read from the log, so that after a step back they come again.
+ * Wraps a session and runs each instructor command at its scheduled time. Pending commands are derived from
+ * the log, so they run again after a rewind.
  */
 export class ObeyingSession implements Timed {
   private readonly session: Session;
   private readonly orders: () => readonly Order[];
   private known: { readonly orders: readonly Order[]; readonly deeds: readonly Deed[] } | null = null;
-  /** Numbers of the orders that the log holds; null when somebody may have gone back. */
+  /**
+   * The numbers of the commands that are already in the log. Null if they must be recomputed, as after a
+   * rewind.
+   */
   private given: Set<number> | null = null;
 
   constructor(session: Session, orders: () => readonly Order[]) {
@@ -47,7 +50,7 @@ export class ObeyingSession implements Timed {
     return own === null ? this.whenOf(next) : ms(Math.min(own, this.whenOf(next)));
   }
 
-  /** Gives what has to be given at this very instant. */
+  /** Runs the commands that are due at the current simulated time. */
   obey(): void {
     this.advanceTo(this.session.frame().world.now);
   }
@@ -57,7 +60,7 @@ export class ObeyingSession implements Timed {
     const orders = this.orders();
     if (this.known?.orders !== orders) {
       this.known = { orders, deeds: deedsIn(orders) };
-      // A browser that takes over a seat has the log before it has the orders that the log contains.
+      // A browser that takes over a seat receives the log before the instructor commands that appear in it.
       const logged = fullLog(this.session).filter(({ actor }) => actor === 'instructor').length;
       if (this.given?.size !== logged) this.given = null;
     }

@@ -4,12 +4,12 @@ import type { PracticeItem } from './item-schema.ts';
 import type { Sitting, Task } from './sitting.ts';
 import type { Stock } from './stock.ts';
 
-/** The case studies of an objective. */
+/** Returns the IDs of the case studies for an exam objective. */
 export const studiesOf = (items: readonly PracticeItem[], objective: string): readonly string[] => [
   ...new Set(items.flatMap((item) => (item.objective === objective && item.study ? [item.study] : []))),
 ];
 
-/** The first questions whose point has not been asked yet; others only where there are too few. */
+/** Picks `count` questions. A topic (`point`) is repeated only if there are too few distinct ones. */
 function withNewPoints(
   items: readonly PracticeItem[],
   count: number,
@@ -21,7 +21,10 @@ function withNewPoints(
   return [...items.filter(isNew), ...items.filter((item) => !isNew(item))].slice(0, count);
 }
 
-/** Begins an exam: the seed alone decides what is asked. Questions of a case study stay together; rooms come last. */
+/**
+ * Draws an exam's tasks deterministically from the seed. The questions in a case study stay together, and
+ * labs come last.
+ */
 export function beginSitting(
   exam: Exam,
   { items, rooms }: Pick<Stock, 'items' | 'rooms'>,

@@ -11,15 +11,15 @@ const hash = z.string().regex(/^[0-9a-f]{16}$/);
 
 const contentShape = {
   exam: z.strictObject({ id: z.string(), hash }),
-  /** Of everything from which the tasks were drawn. */
+  /** The hash of the question bank from which the tasks were drawn. */
   stock: hash,
-  /** Of each question that was asked, by its id. */
+  /** The hash of each question in the exam, by question ID. */
   items: z.record(z.string(), hash),
-  /** By the clock on the wall. */
+  /** Wall-clock times in ms. */
   begunAt: z.number(),
   finishedAt: z.number(),
   sitting: sittingSchema,
-  /** The saves of the rooms that were begun, by the ids of their levels. */
+  /** The saves of the labs that were started, by level ID. */
   rooms: z.record(z.string(), z.unknown()),
   result: z.strictObject({
     points: z.int().min(0).max(1000),
@@ -31,30 +31,30 @@ const contentShape = {
   }),
 };
 
-/** Shows damage. Whoever changes the file can make it anew. */
+/** Detects corruption but not tampering, because anyone who edits the file can recompute it. */
 const checksum = hash;
 
-/** What a class server adds that has held the exam. */
+/** The fields that the class server adds for a hosted exam. */
 const heldSchema = z.strictObject({
   title: z.string(),
   candidate: z.string(),
   extraMinutes: z.int().min(0),
-  /** Whether what came after the end counts, since the trainer has said so. */
+  /** Whether the instructor has accepted late submissions. */
   countsLate: z.boolean(),
-  /** Tasks that count for nobody, by their ids. */
+  /** The IDs of the tasks that are excluded from grading. */
   withdrawn: z.array(z.string()).readonly(),
-  /** When the newest answer or run of a task reached the server, by the id of the task. */
+  /** When the latest answer or run reached the server, by task ID. */
   arrived: z.record(z.string(), z.number()),
 });
 
-/** Ed25519 over everything else in the file. */
+/** An Ed25519 signature over the rest of the file. */
 const signatureSchema = z.strictObject({ key: z.string().max(100), value: z.string().max(200) });
 
 const format = z.literal('cluster-room-evidence');
 
-/** The record of a finished exam, from which anybody with the same release can mark it again. */
+/** The record of a finished exam. Anyone with the same release can use it to regrade the exam. */
 export const evidenceSchema = z.discriminatedUnion('version', [
-  // Of an exam that somebody took alone: nobody can sign it.
+  // A self-administered exam has no server to sign it.
   z.strictObject({ format, version: z.literal(1), ...contentShape, checksum, signature: z.null() }),
   z.strictObject({
     format,
@@ -70,7 +70,7 @@ export type Evidence = z.output<typeof evidenceSchema>;
 export type HeldEvidence = Extract<Evidence, { version: 2 }>;
 type Alone = Extract<Evidence, { version: 1 }>;
 
-/** What is not written by who makes the evidence. */
+/** The fields that the caller supplies. The others are computed. */
 type Content = Omit<Alone, 'format' | 'version' | 'exam' | 'stock' | 'items' | 'checksum' | 'signature'>;
 
 const hashesOf = (exam: Exam, stock: Stock, { sitting }: Content) => ({
@@ -83,7 +83,7 @@ const hashesOf = (exam: Exam, stock: Stock, { sitting }: Content) => ({
   ),
 });
 
-/** Puts the evidence of a finished exam together. */
+/** Creates the unsigned evidence for a finished exam. */
 export function makeEvidence(exam: Exam, stock: Stock, content: Content): Alone {
   const whole = {
     format: 'cluster-room-evidence',
@@ -94,7 +94,7 @@ export function makeEvidence(exam: Exam, stock: Stock, content: Content): Alone 
   return { ...whole, checksum: hashOf(whole), signature: null };
 }
 
-/** The same of an exam that a server has held; `sign` gets the text that its signature is for. */
+/** Creates the evidence for a hosted exam. `sign` receives the canonical text to sign. */
 export function makeHeldEvidence(
   exam: Exam,
   stock: Stock,
@@ -111,34 +111,36 @@ export function makeHeldEvidence(
   return { ...summed, signature: sign(canonical(summed)) };
 }
 
-/** The text that the signature of a held exam is for. */
+/** Returns the text that the signature covers. */
 export const signedText = ({ signature: _, ...whole }: HeldEvidence): string => canonical(whole);
 
-/** Whether the evidence is as it was written. */
 export function isUndamaged({ checksum, signature: _, ...whole }: Evidence): boolean {
   return hashOf(whole) === checksum;
 }
 
-/** The number by which certificate and evidence are known to belong together. */
+/** Formats the checksum as the number that links a certificate to its evidence file. */
 export const numberOf = ({ checksum }: Pick<Evidence, 'checksum'>): string =>
   (checksum.match(/.{4}/g) ?? []).join('-');
 
-// Texts may be mended: they decide nothing.
+// Texts do not affect grading. They are excluded from the hashes so that they can be corrected.
 const hashOfExam = ({ text: _, ...rules }: Exam): string => hashOf(rules);
 const hashOfItem = ({ text: _, point: __, ...key }: PracticeItem): string => hashOf(key);
 const hashOfStock = ({ items, rooms }: Pick<Stock, 'items' | 'rooms'>): string =>
   hashOf({ items: items.map(({ id, objective, point = '' }) => [id, objective, point]), rooms });
 
-/** Something in the evidence that is not as the product finds it; `of`: which task, or whose. */
+/** A discrepancy found while verifying evidence. `of` is the task ID, the exam ID or the recomputed score. */
 export interface Difference {
   readonly what: 'exam' | 'item' | 'tasks' | 'time' | 'room' | 'result';
   readonly of: string;
 }
 
-/** What came of a room's save: a report, or null when it is not the run of its task. */
+/** The report for each replayed lab, or null if the save is not a valid run of that task. */
 export type LivedRooms = ReadonlyMap<string, RoomReport | null>;
 
-/** Marks the exam again and names everything that differs. `rooms`: the saves of the evidence, lived through. */
+/**
+ * Regrades the exam and lists every discrepancy. `labs` holds the results of replaying the saves in the
+ * evidence.
+ */
 export function differencesIn(evidence: Evidence, stock: Stock, rooms: LivedRooms): readonly Difference[] {
   const { sitting } = evidence;
   const exam = stock.exams.find(({ id }) => id === evidence.exam.id);
@@ -157,7 +159,7 @@ export function differencesIn(evidence: Evidence, stock: Stock, rooms: LivedRoom
   for (const task of sitting.tasks)
     if (timesOf(task).some((at) => at > end)) found.push({ what: 'time', of: task.id });
   if ((sitting.finishedAt ?? Number.POSITIVE_INFINITY) > limit) found.push({ what: 'time', of: exam.id });
-  // A room without a run counts nothing: then the result shows whether there was one.
+  // A lab without a save scores 0, so a removed save is detected as a mismatch in the result.
   for (const [id, report] of rooms) if (report === null) found.push({ what: 'room', of: id });
   const reports = new Map(
     [...rooms].flatMap(([id, report]) => (report === null ? [] : [[id, report] as const])),
@@ -180,7 +182,7 @@ export function wasGradedWith(evidence: Evidence, { exams, items }: Stock): bool
   );
 }
 
-/** Whether the tasks can be drawn again: in another release there may be more to draw from. */
+/** Whether the draw can be reproduced with this question bank. Another release may contain more questions. */
 export const isOfThisStock = (evidence: Evidence, stock: Stock): boolean =>
   evidence.stock === hashOfStock(stock);
 

@@ -3,17 +3,17 @@ import { z } from 'zod';
 const name = z.string().min(1);
 const count = (most: number) => z.int().min(0).max(most).default(0);
 
-/** The rules of an exam, as a file of `exams` has them. */
+/** Validates an exam definition in the `exams` folder. */
 export const examSchema = z.strictObject({
   id: z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'slug'),
   minutes: z.int().min(5).max(300),
-  /** Share of everything that is enough: it becomes 700 points. */
+  /** The fraction of the total credit that is required to pass. It scales to 700 points. */
   pass: z.number().min(0.1).max(0.95),
-  /** How often it can be begun in how many hours. */
+  /** The exam can be started `count` times within any period of `waitHours`. */
   attempts: z.strictObject({ count: z.int().min(1).max(20), waitHours: z.int().min(1).max(720) }),
-  /** Whether time stands while nobody is there. */
+  /** Whether the timer pauses while the candidate is away. */
   saveAndReturn: z.boolean(),
-  /** As many questions a room is worth. */
+  /** The weight of a lab, as a number of questions. */
   roomWorth: z.int().min(1).max(30).default(5),
   tasks: z
     .array(
@@ -21,7 +21,7 @@ export const examSchema = z.strictObject({
         objective: name,
         rooms: count(5),
         items: count(60),
-        /** Case studies, each with all of its questions. */
+        /** The number of case studies. Each is included with all of its questions. */
         cases: z.int().min(1).max(5).optional(),
       }),
     )
@@ -31,5 +31,4 @@ export const examSchema = z.strictObject({
 
 export type Exam = z.output<typeof examSchema>;
 
-/** How long an exam lasts, in ms. */
 export const limitOf = ({ minutes }: Pick<Exam, 'minutes'>): number => minutes * 60_000;

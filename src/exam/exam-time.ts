@@ -1,13 +1,16 @@
 import { type Exam, limitOf } from './exam-schema.ts';
 import { type Act, afterAct, type Sitting } from './sitting.ts';
 
-/** How much of an exam's time was used, and what the clock on the wall said then. */
+/** The elapsed exam time, and the wall-clock time at which it was recorded. */
 export interface TimeUsed {
   readonly usedMs: number;
   readonly seenAt: number;
 }
 
-/** The time that was used when somebody comes back. A clock that was set back gives none of it back. */
+/**
+ * Returns the elapsed time when a candidate resumes an exam. Setting the clock back does not restore any
+ * time.
+ */
 export function usedOnReturn(
   { usedMs, seenAt }: TimeUsed,
   now: number,
@@ -30,13 +33,13 @@ export function advanceExam(
   return { sitting, usedMs, seenAt: time.seenAt };
 }
 
-/** How often an exam can still be begun; when there is none left, from when on there is. */
+/** The number of attempts remaining. If it is 0, `againAt` is when the next attempt becomes available. */
 export interface AttemptsLeft {
   readonly left: number;
   readonly againAt: number | null;
 }
 
-/** `begun`: when it was begun before, by the clock on the wall. */
+/** @param startTimes the wall-clock start times of earlier attempts */
 export function attemptsLeft(
   { attempts: { count, waitHours } }: Pick<Exam, 'attempts'>,
   begun: readonly number[],
@@ -50,7 +53,9 @@ export function attemptsLeft(
   return { left, againAt: left > 0 ? null : (recent[recent.length - count] ?? now) + waitMs };
 }
 
-/** The same beginnings where none lies in the future: a clock that was set right must not make anybody wait for years. */
+/**
+ * Clamps future start times to `now`, so that correcting a wrong clock cannot lock a candidate out for years.
+ */
 export function notLater(begun: readonly number[], now: number): readonly number[] {
   return begun.map((at) => Math.min(at, now));
 }

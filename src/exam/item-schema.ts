@@ -3,19 +3,19 @@ import { z } from 'zod';
 const name = z.string().min(1);
 const id = z.string().regex(/^[a-z0-9-]+$/);
 
-/** Steps in the words of behaviour cases; their own reader checks them. */
+/** Steps in test scenario syntax. The scenario parser validates them. */
 const steps = z.array(z.record(z.string(), z.unknown())).min(1);
 
 /**
- * How a question is answered: by one option, by all that are right, by all in the order in which they stand in the file, by a
- * partner for each, or by the control of a console that does it.
+ * The question type: single choice, multiple choice, ordering (the file order is correct), matching, or
+ * selecting a control in a console.
  */
 const kindSchema = z.enum(['single', 'multiple', 'sequence', 'match', 'hotArea']);
 
-/** A control or a line as it is called on the screen: a name of the cluster, or the key of a text. */
+/** Identifies a control or row by its label, which is either a cluster object's name or a translation key. */
 const control = name;
 
-/** A console on the screen of a server, and what is pressed until the controls in question can be seen. */
+/** A console on a server screen, and the actions that bring the relevant controls into view. */
 const screenSchema = z.strictObject({
   node: name,
   console: name,
@@ -23,7 +23,7 @@ const screenSchema = z.strictObject({
     .array(
       z.union([
         z.strictObject({ press: control }),
-        /** Chooses a line of a tree or a list; `open` does what a double-click does. */
+        /** `select` clicks a row in a tree or list. `open` double-clicks it. */
         z.strictObject({ select: control }),
         z.strictObject({ open: control }),
       ]),
@@ -34,31 +34,36 @@ const screenSchema = z.strictObject({
 const optionSchema = z.strictObject({
   id,
   right: z.literal(true).optional(),
-  /** What would have to be so after the item's steps: true for right options only. In a match it belongs to what this option does. */
+  /**
+   * Assertions that pass after the question's steps only if this option is correct. In a matching question,
+   * they describe the result of this option's `do` steps.
+   */
   holds: steps.optional(),
-  /** What is done after the item's steps: only right options, or the right order, reach its `goal`. */
+  /**
+   * Steps to run after the question's steps. Only the correct options, or the correct order, reach `goal`.
+   */
   do: steps.optional(),
-  /** The control that stands for it. */
+  /** The control that represents this option. */
   at: control.optional(),
 });
 
 const textSchema = z.strictObject({
   question: name,
-  /** By the ids of the options: what stands there, and why it is right or wrong. */
+  /** Each option's text and explanation (`why`), by option ID. */
   options: z.record(id, name),
   why: z.record(id, name),
-  /** What belongs to each option of a match. */
+  /** The text that pairs with each option in a matching question. */
   partners: z.record(id, name).optional(),
 });
 
 const given = z.record(z.string(), z.unknown());
 
-/** A question whose key the engine proves. */
+/** A question whose answer key is validated in the simulator. */
 const itemSchema = z.strictObject({
   id,
   kind: kindSchema.default('single'),
   objective: name,
-  /** Shared by questions that ask the same thing, or of which one gives the other away. */
+  /** A topic ID shared by questions that test the same thing or reveal each other's answers. */
   point: id.optional(),
   cites: z.array(name).min(1),
   given,
@@ -69,13 +74,13 @@ const itemSchema = z.strictObject({
   text: z.record(z.string(), textSchema),
 });
 
-/** What a case study tells: under each heading a few lines. */
+/** A case study's background text, as headings with a few lines each. */
 const storySchema = z.strictObject({
   title: name,
   parts: z.array(z.strictObject({ heading: name, lines: z.array(name).min(1) })).min(1),
 });
 
-/** A company with its cluster, and questions that are asked together. What they have in common is said once. */
+/** A case study: a company, its cluster and a group of questions that share this setup. */
 const caseSchema = z.strictObject({
   id,
   objective: name,
@@ -89,36 +94,39 @@ const caseSchema = z.strictObject({
 
 export const itemsSchema = z
   .strictObject({ items: z.array(itemSchema).default([]), cases: z.array(caseSchema).default([]) })
-  .refine(({ items, cases }) => items.length + cases.length > 0, 'a file has questions');
+  .refine(
+    ({ items, cases }) => items.length + cases.length > 0,
+    'must contain at least one question or case study',
+  );
 
 export const objectivesSchema = z.strictObject({
   objectives: z.array(
     z.strictObject({ id: name, exam: name, source: name, text: z.record(z.string(), name) }),
   ),
-  /** What an examination asks for and no question does. */
+  /** Topics in the real exam that no question covers. */
   outside: z.array(z.strictObject({ exam: name, text: z.record(z.string(), name) })).default([]),
 });
 
 export type ItemKind = z.output<typeof kindSchema>;
 export type Story = z.output<typeof storySchema>;
-/** A question; one of a case study with that. */
+/** A question as authored, with its case study if it belongs to one. */
 export type Item = z.output<typeof itemSchema> & {
   readonly study?: Pick<z.output<typeof caseSchema>, 'id' | 'text'>;
 };
 export type ItemOption = z.output<typeof optionSchema>;
-/** A screen with the state in which it is drawn. */
+/** A console screen and the simulation state in which to render it. */
 export type ItemScreen = z.output<typeof screenSchema> & Pick<Item, 'given' | 'steps'>;
 export type ItemText = z.output<typeof textSchema> & { readonly story?: Story };
 export type Syllabus = z.output<typeof objectivesSchema>;
 export type ExamObjective = Syllabus['objectives'][number];
 
-/** A question as a browser has it: without what proves its key. */
+/** A question as delivered to the browser, without the steps that validate its answer key. */
 export interface PracticeItem {
   readonly id: string;
   readonly kind: ItemKind;
   readonly objective: string;
   readonly point?: string;
-  /** The case study that it belongs to. */
+  /** The ID of the case study that contains the question. */
   readonly study?: string;
   readonly screen?: ItemScreen;
   readonly options: readonly { readonly id: string; readonly isRight: boolean; readonly at?: string }[];

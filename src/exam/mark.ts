@@ -3,40 +3,38 @@ import type { Exam } from './exam-schema.ts';
 import type { Sitting, Task } from './sitting.ts';
 import type { Stock } from './stock.ts';
 
-/** With fewer tasks nothing is said of an objective. */
+/** An exam objective needs at least this many tasks to get its own score. */
 const ENOUGH_TASKS = 3;
-/** What is given for passing, and for everything. */
 const [PASSED, ALL] = [700, 1000];
 
-/** How somebody did in an exam. */
 export interface ExamResult {
   /** From 0 to 1000. */
   readonly points: number;
   readonly isPassed: boolean;
   readonly objectives: readonly ObjectiveResult[];
-  /** What each room counted, from 0 to 100, by the id of its level. */
+  /** Each lab's grade from 0 to 100, by level ID. */
   readonly rooms: Readonly<Record<string, number>>;
 }
 
-/** How somebody did in what one objective asks for. */
+/** A candidate's result for one exam objective. */
 export interface ObjectiveResult {
   readonly objective: string;
   readonly tasks: number;
-  /** From 0 to 1; null: too few tasks to say. */
+  /** The fraction of credit earned, or null if the objective has too few tasks. */
   readonly share: number | null;
 }
 
-/** What is known of a run that has been lived through. */
+/** The parts of a run's report that grading uses. */
 export interface RoomReport {
   readonly medal: 'none' | 'bronze' | 'silver' | 'gold';
   readonly objectives: readonly { readonly metAtMs: number | null }[];
 }
 
 const grades = { bronze: 70, silver: 85, gold: 100 } as const;
-/** Without a medal a room never counts as much as with one. */
+/** A run without a medal always scores lower than a run with one. */
 const MOST_WITHOUT = 69;
 
-/** What a room counts, from 0 to 100; null: nothing was done in it. */
+/** Returns a run's grade from 0 to 100. A null report means that it was not attempted. */
 export function gradeOf(report: RoomReport | null): number {
   if (report === null) return 0;
   if (report.medal !== 'none') return grades[report.medal];
@@ -45,10 +43,10 @@ export function gradeOf(report: RoomReport | null): number {
 }
 
 /**
- * Marks an exam.
+ * Grades an exam attempt.
  *
- * @param reports those of its rooms, by the ids of their levels
- * @param withdrawn ids of tasks that count neither way
+ * @param reports the lab reports, by level ID
+ * @param withdrawn the IDs of tasks to exclude from grading
  */
 export function mark(
   exam: Pick<Exam, 'pass' | 'roomWorth' | 'tasks'>,
@@ -63,12 +61,12 @@ export function mark(
     if (task.kind === 'room')
       return { task, worth: exam.roomWorth, share: gradeOf(reports.get(task.id) ?? null) / 100 };
     const item = known.get(task.id);
-    // A question that is no longer there counts neither way.
+    // A question that has been removed from the question bank is excluded from grading.
     if (item === undefined) return { task, worth: 0, share: 0 };
     return { task, worth: 1, share: isRightAnswer(item, task.answer) ? 1 : 0 };
   });
   const share = shareOf(marked);
-  // What is written as 0.65 is a little more or less in the machine.
+  // Allow for floating-point error in values such as 0.65.
   const isPassed = share >= exam.pass - 1e-9;
   const above = ((ALL - PASSED) * (share - exam.pass)) / (1 - exam.pass);
   const points = isPassed ? PASSED + Math.floor(above + 1e-6) : Math.floor((PASSED * share) / exam.pass);

@@ -10,7 +10,7 @@ const taskSchema = z.discriminatedUnion('kind', [
     kind: z.literal('item'),
     ...common,
     answer: z.array(z.string().max(200)).max(50),
-    /** When it was answered last. */
+    /** When the answer was last changed. */
     at: moment.nullable(),
   }),
   z.strictObject({
@@ -22,21 +22,21 @@ const taskSchema = z.discriminatedUnion('kind', [
   }),
 ]);
 
-/** Somebody's exam. All times are ms of the exam's own time, which may stand. */
+/** One candidate's exam attempt. All times are elapsed ms on the exam timer, which can be paused. */
 export const sittingSchema = z.strictObject({
   exam: z.string(),
   seed: z.int().min(0).max(0xffff_ffff),
   tasks: z.array(taskSchema).min(1).max(400),
-  /** The task that is shown. */
+  /** The index of the current task. */
   now: z.int().min(0),
   finishedAt: moment.nullable(),
 });
 
 export type Sitting = z.output<typeof sittingSchema>;
-/** A question or a room, with what has been done in it. */
+/** A question or lab, with the candidate's progress on it. */
 export type Task = Sitting['tasks'][number];
 
-/** What a candidate can do; all but `goTo` and `finish` is done to the task that is shown. */
+/** A candidate's action. All actions except `goTo` and `finish` apply to the current task. */
 export type Act =
   | { readonly act: 'answer'; readonly answer: Answer }
   | { readonly act: 'flag'; readonly isFlagged: boolean }
@@ -45,7 +45,9 @@ export type Act =
   | { readonly act: 'endRoom' }
   | { readonly act: 'finish' };
 
-/** The exam after an act. What makes no sense, or comes after the end, changes nothing. */
+/**
+ * Returns the attempt after an action. Invalid actions, and actions after the exam has finished, are ignored.
+ */
 export function afterAct(sitting: Sitting, act: Act, at: number): Sitting {
   if (sitting.finishedAt !== null) return sitting;
   if (act.act === 'finish') return { ...sitting, finishedAt: at };
@@ -62,7 +64,7 @@ function changed(task: Task, act: Exclude<Act, { readonly act: 'goTo' | 'finish'
   return act.act === 'endRoom' && task.begunAt !== null ? { ...task, endedAt: task.endedAt ?? at } : task;
 }
 
-/** Whether a task is done with: a question has a whole answer, a room was ended. What is no longer asked is done. */
+/** Whether a question is fully answered or a lab has ended. A retired question counts as complete. */
 export function isDone(task: Task, items: readonly PracticeItem[]): boolean {
   if (task.kind === 'room') return task.endedAt !== null;
   const item = items.find(({ id }) => id === task.id);

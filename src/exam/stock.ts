@@ -1,15 +1,15 @@
 import type { Exam } from './exam-schema.ts';
 import type { ExamObjective, PracticeItem, Syllabus } from './item-schema.ts';
 
-/** A level that can be a task of an exam. */
+/** A level that can be used as an exam task. */
 export interface ExamRoom {
   readonly level: string;
   readonly objectives: readonly string[];
-  /** How long it takes, about. */
+  /** The estimated duration. */
   readonly minutes: number;
 }
 
-/** All that is asked, and the exams that draw from it, as a browser has them. */
+/** The questions, labs and exam definitions, as delivered to the browser. */
 export interface Stock {
   readonly objectives: readonly ExamObjective[];
   readonly outside?: Syllabus['outside'];

@@ -1,6 +1,9 @@
-/** What a learning management system keeps between visits: who wrote it last, and one packed text for each thing. */
+/**
+ * The contents of `cmi.suspend_data`, which the LMS stores between visits: a header and one packed string per
+ * record.
+ */
 export interface KeptText {
-  /** Of which browser. */
+  /** The ID of the browser that last wrote the data. */
   readonly writer: string;
   /** Identifies the LMS attempt, which SCORM itself does not. Absent in data from release 8a3d0fce. */
   readonly attempt?: string;
@@ -13,7 +16,10 @@ const SEPARATOR = '.';
 const HEADER_SEPARATOR = '~';
 const UNSCORED = 'u';
 
-/** Puts as many whole parts into a text as its limit allows, the first ones first. `left`: those without room. */
+/**
+ * Serializes as many whole parts as fit within `limit`, in priority order. `left` holds the parts that did
+ * not fit.
+ */
 export function writeKept(
   { writer, attempt, isUnscored, parts }: KeptText,
   limit: number,
@@ -28,7 +34,6 @@ export function writeKept(
   return { text, left };
 }
 
-/** Reads such a text. */
 export function readKept(text: string): KeptText {
   const [header = '', ...parts] = text.split(SEPARATOR);
   const [writer = '', attempt, flag] = header.split(HEADER_SEPARATOR);

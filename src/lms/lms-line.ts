@@ -8,19 +8,19 @@ import {
   type Standing,
 } from './scorm-api.ts';
 
-/** How long it waits before it tries again, in ms; the last one from then on. */
+/** Successive retry delays. The last one repeats. */
 const TRY_AGAIN_MS = [2000, 5000, 15_000, 30_000] as const;
 
-/** A mark on an API to which somebody has said goodbye: it outlives the page in its frame. */
+/** A flag that is set on the API object when the session ends. It survives a reload of the content frame. */
 const ENDED = 'clusterRoomEnded';
 
-/** What the line needs of the page. */
+/** The page functions that the connection depends on. */
 export interface Host {
-  /** Ms of a clock that never goes back. */
+  /** Returns a monotonic time in ms. */
   now(): number;
-  /** Calls back once after so many ms; returns the way to stop that. */
+  /** Schedules a callback and returns a function that cancels it. */
   later(ms: number, callback: () => void): () => void;
-  /** Something was sent, or could not be. */
+  /** Called after each successful or failed attempt to send data. */
   onNews(): void;
   /** Checks whether the LMS server responds. Without this check, the result of a commit is trusted. */
   checkConnection?(done: (isReachable: boolean) => void): void;
@@ -33,9 +33,9 @@ export interface Host {
  * also sends a value only once, even if that request fails. To resend a value, we commit a placeholder and then the value.
  */
 export class LmsLine {
-  /** Who sits here, as the system names him. */
+  /** The learner's ID in the LMS. */
   readonly learner: string;
-  /** What it has kept from the visit before. */
+  /** The suspend data from the previous visit. */
   readonly kept: string;
   /** False in review, browse and no-credit modes, in which nothing is reported. */
   readonly isGraded: boolean;
@@ -43,9 +43,9 @@ export class LmsLine {
   readonly recorded: Standing;
   /** Whether the LMS has accepted any commit in this session. */
   hasCommitted = false;
-  /** Whether it has everything that was sent. */
+  /** Whether the LMS has received everything that was sent. */
   hasArrived = true;
-  /** Whether it has taken the kept text. */
+  /** Whether the LMS accepted the suspend data. */
   isKept = true;
   private readonly api: ScormApi;
   private readonly names: Dialect;
@@ -87,19 +87,20 @@ export class LmsLine {
       this.call(names.get, names.credit) !== 'no-credit';
   }
 
-  /** Finds the system and says good day; null where there is none, or none that answers. */
+  /** Finds the SCORM API and starts a session. Returns null if there is no API or it rejects the session. */
   static open(page: Window, version: ScormVersion, host: Host): LmsLine | null {
     const names = dialects[version];
     const api = findApi(page, names.api);
     if (api === null) return null;
     const isOpen =
       callApi(api, names.start, ['']) === 'true' ||
-      // A page that was loaded anew finds it started already. After a goodbye some only seem to take things.
+      // After a reload, the session is already initialized. Check the flag, because some LMSs appear to
+      // accept data after the session has ended.
       ((Reflect.get(api, ENDED) as unknown) !== true && callApi(api, names.set, names.stay) === 'true');
     return isOpen ? new LmsLine(api, names, host) : null;
   }
 
-  /** How long the kept text may be. */
+  /** The maximum length of the suspend data. */
   get limit(): number {
     // The placeholder is one character longer.
     return this.names.limit - 1;
@@ -110,7 +111,7 @@ export class LmsLine {
     return this.unconfirmed.has(this.names.grade) || this.unconfirmed.has(this.names.status);
   }
 
-  /** Sends how far somebody has come, and what is to be kept. */
+  /** Sends the learner's result and suspend data. */
   send(standing: Standing, text: string): void {
     if (!this.isGraded) return;
     this.isPassed ||= standing.status === 'passed';
@@ -119,12 +120,12 @@ export class LmsLine {
     this.offer();
   }
 
-  /** Tries again at once what has not arrived. */
+  /** Resends any undelivered data immediately. */
   tryAgain(): void {
     if (!this.hasArrived) this.offer();
   }
 
-  /** Says goodbye. Nothing can be sent afterwards. */
+  /** Ends the session. Nothing can be sent afterward. */
   close(): void {
     this.stopWaiting();
     this.isClosed = true;
@@ -212,7 +213,7 @@ export class LmsLine {
   }
 }
 
-/** The page with the API may be gone already. */
+/** Returns an empty string if the call throws, because the window that provides the API may have closed. */
 function callApi(api: ScormApi, name: string, words: readonly string[]): string {
   try {
     return String(api[name]?.(...words) ?? '');

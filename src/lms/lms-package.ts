@@ -1,9 +1,9 @@
 import type { ScormVersion } from './scorm-api.ts';
 
-/** What a package is for. Its page says it in `data-lms`. */
+/** A SCORM package's configuration, which is stored in the page's `data-lms` attribute. */
 export interface LmsPackage {
   readonly version: ScormVersion;
-  /** The levels that count; none in an exam. */
+  /** The IDs of the graded levels. Empty for an exam package. */
   readonly levels: readonly string[];
   readonly exam: string | null;
 }

@@ -1,11 +1,11 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { dictionary1 } from './dictionary-1.ts';
 
-/** By the first character of a text: what it was packed with. Older ones stay. */
+/** Compression dictionaries, keyed by the first character of the packed text. Never remove an old one. */
 const DICTIONARIES: Readonly<Record<string, string>> = { '1': dictionary1 };
 const VERSION = '1';
 
-/** Makes a short text of a JSON value, of letters, digits, `-` and `_`. */
+/** Compresses a JSON value into a base64url string with a version prefix. */
 export function packValue(value: unknown): string {
   const bytes = deflateSync(strToU8(JSON.stringify(value, typeFirst)), {
     level: 9,
@@ -15,7 +15,9 @@ export function packValue(value: unknown): string {
   return VERSION + text.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** The value of a text that `packValue` of this or an earlier release has made; undefined for any other. */
+/**
+ * Decodes the output of `packValue` from this or an earlier release. Returns undefined for any other input.
+ */
 export function unpackValue(text: string): unknown {
   const dictionary = DICTIONARIES[text.charAt(0)];
   if (dictionary === undefined) return undefined;
@@ -28,7 +30,7 @@ export function unpackValue(text: string): unknown {
   }
 }
 
-/** Fields in the order of the dictionary. */
+/** Sorts object fields into the order that the compression dictionary uses. */
 function typeFirst(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const { type, ...rest } = value as Readonly<Record<string, unknown>>;

@@ -1,17 +1,17 @@
-/** Versions of SCORM for which packages are made. */
+/** The SCORM versions for which packages can be built. */
 export type ScormVersion = '1.2' | '2004';
 
-/** The object that a learning management system puts into its page. Everything goes through it as text. */
+/** The API object that an LMS exposes on its window. All values are passed as strings. */
 export type ScormApi = Readonly<Record<string, (...words: readonly string[]) => unknown>>;
 
-/** How far somebody has come. */
+/** The grade and completion status that are reported to the LMS. */
 export interface Standing {
   /** From 0 to 100. */
   readonly grade: number;
   readonly status: 'incomplete' | 'passed' | 'failed';
 }
 
-/** How a version names things. */
+/** The method and data element names of one SCORM version. */
 export interface Dialect {
   readonly api: string;
   readonly start: string;
@@ -19,9 +19,14 @@ export interface Dialect {
   readonly set: string;
   readonly commit: string;
   readonly end: string;
-  /** Says that the next visit goes on from this one; else it would begin with nothing. */
+  /**
+   * The element and value that suspend the attempt. Without them, the next visit would start with no data.
+   */
   readonly stay: readonly [name: string, value: string];
-  /** Says `ab-initio` at the first visit, when it is an error to ask for what was kept; null: one may ask. */
+  /**
+   * The element that is `ab-initio` on the first visit, when reading suspend data is an error. Null if this
+   * version always allows the read.
+   */
   readonly entry: string | null;
   readonly learner: string;
   readonly mode: string;
@@ -30,7 +35,7 @@ export interface Dialect {
   readonly status: string;
   readonly grade: string;
   readonly kept: string;
-  /** How long the kept text may be. */
+  /** The maximum length of the suspend data. */
   readonly limit: number;
   readonly standing: (standing: Standing, sessionMs: number) => Readonly<Record<string, string>>;
   /** For each element that an LMS may send only when it changes: a different value that is safe to store briefly. */
@@ -105,16 +110,16 @@ export const dialects: Readonly<Record<ScormVersion, Dialect>> = {
   },
 };
 
-/** A window of a page, as far as the search needs it. */
+/** The subset of `Window` that API discovery uses. */
 interface Place {
   readonly parent: Place | null;
   readonly opener?: Place | null;
 }
 
-/** Deep enough for any page; some systems put frames into frames. */
+/** Some LMSs nest frames, but none should exceed this depth. */
 const MOST_FRAMES = 50;
 
-/** Looks for the API in the frames around the page, then in the window that has opened it; null where there is none. */
+/** Searches the parent frames and then the opener window for the API. Returns null if it is not found. */
 export function findApi(page: Place, name: string): ScormApi | null {
   return searchUpwards(page, name) ?? searchOpener(page, name);
 }
@@ -143,7 +148,7 @@ function searchOpener(page: Place, name: string): ScormApi | null {
   return null;
 }
 
-/** Pages of other addresses throw when they are asked. */
+/** Reading a property of a cross-origin window throws. */
 function read(place: Place, key: string): unknown {
   try {
     return (place as unknown as Readonly<Record<string, unknown>>)[key];

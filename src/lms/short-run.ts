@@ -1,10 +1,12 @@
 import { hashOf } from '#kernel';
 import type { FirstSaveFile, RecordedRun, SaveFile } from '#session';
 
-/** Who gives nearly every command. */
+/** This actor issues nearly every command, so it is omitted from compact entries. */
 const USUAL_ACTOR = 'trainee:1';
 
-/** What decides a run, in lists; times are counted from the entry before. */
+/**
+ * The minimum data needed to replay a run, as tuples. Each entry's time is relative to the previous entry.
+ */
 export type ShortRun = readonly [
   levelId: string,
   levelHash: string,
@@ -46,7 +48,10 @@ export function recordedRunOf(short: ShortRun): RecordedRun {
   return { simVersion, entries: log, now: at, hash, earlier: short[8] };
 }
 
-/** The run as a save of the first kind, which every release lives through. It is not trusted: opening it says what is wrong. */
+/**
+ * Expands a compact run into a version 1 save, which every release can replay. It is validated only when it
+ * is opened.
+ */
 export function saveOf([levelId, levelHash, simVersion, seed, at, hash, _, log]: ShortRun): FirstSaveFile {
   let before = 0;
   const entries = log.map(([after, command, actor = USUAL_ACTOR], index) => {

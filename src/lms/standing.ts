@@ -1,17 +1,17 @@
 import { gradeOf, type RoomReport } from '#exam';
 import type { Standing } from './scorm-api.ts';
 
-/** How a level stands: its best medal, and the objectives of the newest run. */
+/** A learner's progress in one level: the best medal, and the objectives of the latest run. */
 export interface LevelStanding extends RoomReport {
-  /** Whether the newest run was lost. */
+  /** Whether the latest run failed. */
   readonly isLost: boolean;
 }
 
-/** How far somebody is with all levels of a package: passed with a medal in each. */
+/** Combines the results of all levels in a package. Passing requires a medal in every level. */
 export function standingOf(levels: readonly LevelStanding[]): Standing {
   const sum = levels.reduce((all, level) => all + gradeOf(level), 0);
   const isPassed = levels.every(({ medal }) => medal !== 'none');
-  // A course is not over with one lost run.
+  // A failed run does not fail a package that has several levels.
   const isFailed = levels.length === 1 && levels.every(({ isLost }) => isLost);
   return {
     grade: Math.floor(sum / Math.max(1, levels.length)),

@@ -24,7 +24,6 @@ import { addSeatRoutes } from './seat-routes.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { addClassRoutes, addDeskRoutes, type Levels } from './trainer-routes.ts';
 
-/** What the server needs of the world outside. */
 export interface ClassServerParts extends HttpOptions {
   readonly store: ClassStore;
   readonly judge: JudgeProcess;
@@ -32,9 +31,9 @@ export interface ClassServerParts extends HttpOptions {
   readonly serveFile: (request: IncomingMessage, response: ServerResponse) => void;
   readonly levels: Levels;
   readonly exams: ExamSource;
-  /** Wall-clock ms by which exams are held. */
+  /** Returns the wall-clock time in ms. Used for exam timing. */
   readonly now?: () => number;
-  /** Learning platforms that launch levels here. */
+  /** Enables LTI launches from the configured platforms. */
   readonly lti?: LtiParts | null;
 }
 
@@ -47,7 +46,7 @@ export interface ClassServer {
 
 const CLEANUP_INTERVAL_MS = 10 * 60_000;
 
-/** The class server: pages, requests and the lines to the desks, all on one port. */
+/** Creates the class server, which serves the game, the HTTP API and the desks' WebSockets on one port. */
 export async function makeClassServer(parts: ClassServerParts): Promise<ClassServer> {
   const { store, judge, serveFile, levels, lti, now = Date.now } = parts;
   const app = createHttpApp(parts);
@@ -83,7 +82,9 @@ export async function makeClassServer(parts: ClassServerParts): Promise<ClassSer
   const desks = new Desks(store, app.log, (seat, state) => {
     attempts
       .through(seat, state)
-      .catch((error: unknown) => app.log.warn({ err: error }, 'Verifying a result was postponed'));
+      .catch((error: unknown) =>
+        app.log.warn({ err: error }, 'A result could not be verified and will be retried'),
+      );
   });
   const sockets = new WebSocketServer({ noServer: true, maxPayload: 4 * LONGEST_MESSAGE });
   app.server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {

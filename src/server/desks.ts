@@ -13,25 +13,27 @@ import { simVersion } from '#domain';
 import { hashOfToken, newId } from './secrets.ts';
 import type { ClassStore, DeskState, Piece } from './store/class-store.ts';
 
-/** Pieces that arrive within this time go to the disk together. */
+/** Log chunks that arrive within this interval are written in one transaction. */
 const GATHER_MS = 15;
-/** A line that has been silent for this long is dead: the desk has a newer one or will call again. */
+/** A connection that is silent for this long is closed. The desk reconnects if it has not already done so. */
 const SILENT_MS = 30_000;
 
-/** An open line to a desk. */
 interface Line {
   readonly socket: WebSocket;
-  /** Told to the other processes, so that an older line to the same seat gives way. */
+  /** Published to the other servers, so that they drop any older connection to the same seat. */
   readonly id: string;
   seat: Seat | null;
-  /** Newest order that was sent. */
+  /** The number of the last instructor command that was sent. */
   sent: number;
   kept: Kept;
   heard: number;
   acted: number;
 }
 
-/** The open lines to the desks: orders go out, logs come in. What is told to a desk as kept is on the disk. */
+/**
+ * Manages the desks' WebSockets, sending instructor commands and receiving logs. Log entries are acknowledged
+ * only after they are committed.
+ */
 export class Desks {
   private readonly store: ClassStore;
   private readonly lines = new Map<string, Line>();
@@ -52,14 +54,14 @@ export class Desks {
     store.database.onNews((news) => {
       const [topic, subject = '', detail] = news.split(' ');
       if (topic === 'orders') this.deliverOrders(subject);
-      // Notifications were missed. Reconnecting revalidates each seat and fetches its outstanding orders.
+      // Notifications were missed. Reconnecting revalidates each seat and fetches its pending commands.
       if (topic === 'reconnected') this.disconnectAll();
       if (topic === 'line') this.giveWay(subject, detail ?? '');
     });
     this.pulse = setInterval(() => this.checkPulse(), SILENT_MS / 3);
   }
 
-  /** Takes over a socket that has just been opened. */
+  /** Registers a newly opened socket. */
   add(socket: WebSocket): void {
     const line: Line = {
       socket,
@@ -70,7 +72,7 @@ export class Desks {
       heard: Date.now(),
       acted: Date.now(),
     };
-    // One after the other: a log must not overtake the greeting that says whose it is.
+    // Handle messages in order, so that `hello` identifies the seat before its log is processed.
     let last = Promise.resolve();
     socket.on('message', (data) => {
       line.heard = Date.now();
@@ -124,7 +126,7 @@ export class Desks {
     line.sent = hello.have;
     line.kept = await this.store.kept(seat.id);
     if (line.socket.readyState !== line.socket.OPEN) return;
-    // An older line may be here, or end at another process.
+    // The seat may have an older connection to this server or to another one.
     this.giveWay(seat.id, line.id);
     this.lines.set(seat.id, line);
     await this.store.database.tell(`line ${seat.id} ${line.id}`);
@@ -187,7 +189,10 @@ export class Desks {
 
   private deliverOrders(classId: string): void {
     this.sendOrders(classId).catch((error: unknown) => {
-      this.log.warn({ err: error, classId }, 'Orders could not be read; the browsers will reconnect');
+      this.log.warn(
+        { err: error, classId },
+        'Instructor commands could not be read; the browsers will reconnect',
+      );
       this.hangUp(classId);
     });
   }
@@ -200,12 +205,12 @@ export class Desks {
     for (const line of lines) if (line.seat !== null) this.sendNewer(line, line.seat, orders, written);
   }
 
-  /** The desks of a class call again, and ask for the orders that could not be read. */
+  /** Disconnects a class's desks, which makes them reconnect and request any missing commands. */
   private hangUp(classId: string): void {
     for (const { seat, socket } of this.lines.values()) if (seat?.classId === classId) socket.terminate();
   }
 
-  /** @param written what has been written out for everybody who had as many orders before */
+  /** @param cache serialized broadcast messages, keyed by the last command number that the recipient has */
   private sendNewer(
     line: Line,
     { id }: Seat,
@@ -216,7 +221,7 @@ export class Desks {
     const upTo = newer.at(-1)?.n;
     if (upTo === undefined) return;
     const write = () => {
-      // Nobody learns for whom else an order is.
+      // Do not reveal a command's other recipients.
       const own = newer.flatMap((order) =>
         order.to === 'all' ? [order] : order.to.includes(id) ? [{ ...order, to: [id] }] : [],
       );
@@ -229,7 +234,7 @@ export class Desks {
     line.sent = upTo;
   }
 
-  /** The newest line to a seat wins; nothing more is taken from an older one. */
+  /** Drops the seat's connection unless it is the newest one. No further logs are accepted from it. */
   private giveWay(seat: string, newest: string): void {
     const line = this.lines.get(seat);
     if (line === undefined || line.id === newest) return;
@@ -245,7 +250,7 @@ export class Desks {
     for (const { socket, heard } of this.lines.values())
       if (Date.now() - heard > SILENT_MS) socket.terminate();
       else socket.ping();
-    // A server can fail between storing an order and announcing it.
+    // A server can fail between storing a command and publishing the notification.
     const classIds = new Set([...this.lines.values()].flatMap(({ seat }) => seat?.classId ?? []));
     for (const classId of classIds) this.deliverOrders(classId);
   }

@@ -1,7 +1,8 @@
 const WINDOW_MS = 60_000;
 
 /**
- * Counts what was wrong, by address. What was right never counts: a whole class may come from one address.
+ * Counts failed attempts by client address. Successes are not counted, because a whole class may share one
+ * address.
  */
 export class FailedTries {
   private readonly most: number;
@@ -13,7 +14,7 @@ export class FailedTries {
     this.now = now;
   }
 
-  /** Whole seconds until this address may try again; 0 when it may. */
+  /** Returns the number of seconds until this address can try again, or 0 if it is not blocked. */
   waitOf(address: string): number {
     const found = this.tries.get(address);
     const left = (found?.since ?? 0) + WINDOW_MS - this.now();

@@ -5,8 +5,9 @@ import { Refusal } from './requests.ts';
 const MAX_FAILURES_PER_MINUTE = 20;
 
 /**
- * Limits wrong guesses at one kind of secret, by client address. Each kind has its own guard, so that mistyped PINs
- * cannot lock out the instructor. Successful requests do not count, because a class often shares one address.
+ * Limits wrong guesses at one kind of secret, by client address. Each kind has its own limiter, so that
+ * mistyped PINs cannot lock out the instructor. Successful requests do not count, because a class often
+ * shares one address.
  */
 export class Guard {
   private readonly failures = new FailedTries(MAX_FAILURES_PER_MINUTE);

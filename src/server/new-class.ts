@@ -10,7 +10,7 @@ export const titlesOf = (
 ): Record<string, string> =>
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
-/** Makes a class for a level; when there is one with this id already, gives that one. */
+/** Creates a class for a level, or returns the existing class with this ID. */
 export async function makeClass(
   store: ClassStore,
   id: string,

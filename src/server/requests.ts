@@ -1,7 +1,9 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { z } from 'zod/mini';
 
-/** An answer that says why not: the page has the words for each code. */
+/**
+ * Rejects a request with an HTTP status and an error code. The client has a localized message for each code.
+ */
 export class Refusal extends Error {
   readonly status: number;
   readonly detail: string | number;
@@ -13,7 +15,7 @@ export class Refusal extends Error {
   }
 }
 
-/** Reads what somebody has sent, or refuses it with the place in it. */
+/** Validates request data. Throws a 400 error that names the first invalid field. */
 export function read<T>(schema: z.ZodMiniType<T>, value: unknown): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
@@ -24,7 +26,10 @@ export function read<T>(schema: z.ZodMiniType<T>, value: unknown): T {
 export const tokenOf = ({ headers }: FastifyRequest): string =>
   (headers.authorization ?? '').replace(/^Bearer /, '');
 
-/** Answers what went wrong; what is the server's own fault is reported to whoever runs it. */
+/**
+ * Creates the handler that turns errors into responses. Internal errors are also logged and passed to
+ * `report`.
+ */
 export function answerProblem(report?: (error: Error) => void) {
   return (error: Error & { readonly statusCode?: number }, request: FastifyRequest, reply: FastifyReply) => {
     if (error instanceof Refusal)

@@ -74,7 +74,7 @@ export function addSeatRoutes(app: FastifyInstance, store: ClassStore, exams: He
       if ((await store.seatBy('asks', hash)) === null) throw new Refusal(404, 'noSeat');
       return { waits: true };
     }
-    // An exam has requests of its own.
+    // Exam seats are loaded through separate routes.
     if (seat.settings.exam !== undefined) return { isExam: true };
     const state = await store.state(seat.id);
     const run =

@@ -1,30 +1,30 @@
 import { createHash, randomBytes, randomInt, timingSafeEqual } from 'node:crypto';
 
-/** A name that nobody can guess. */
+/** Generates an unguessable 128-bit ID. */
 export const newId = (): string => randomBytes(16).toString('base64url');
 
-/** What is kept of a token, so that a copy of the store opens no seat. */
+/** Only token hashes are stored, so that a copy of the database does not grant access to any seat. */
 export const hashOfToken = (token: string): string => createHash('sha256').update(token).digest('base64url');
 
-/** Seeds are short enough to be read out. */
+/** The exclusive upper bound for seeds, which keeps them short enough to read aloud. */
 export const SEEDS = 1_000_000;
 
-/** Six digits, easy to read out. */
+/** Generates a six-digit PIN. */
 export const newPin = (): string => String(randomInt(1_000_000)).padStart(6, '0');
 
-/** Letters and digits that nobody mistakes for one another. */
+/** Letters and digits, excluding those that look alike. */
 const CLEAR = 'abcdefghjkmnpqrstuvwxyz23456789';
 
 const clearText = (length: number): string =>
   Array.from({ length }, () => CLEAR[randomInt(CLEAR.length)]).join('');
 
-/** A password to type from a screen: 40 bits. */
+/** Generates a password that is easy to type, with 40 bits of entropy. */
 export const newPassword = (): string => clearText(8);
 
-/** A code to type from paper: 59 bits. */
+/** Generates the code printed on a certificate, with 59 bits of entropy. */
 export const newCode = (): string => clearText(12);
 
-/** Takes as long for a wrong one as for the right one. */
+/** Compares two secrets in constant time. */
 export function isSame(given: string, wanted: string): boolean {
   const [one, other] = [given, wanted].map((text) => createHash('sha256').update(text).digest());
   return one !== undefined && other !== undefined && timingSafeEqual(one, other);

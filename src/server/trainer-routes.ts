@@ -25,10 +25,10 @@ export interface Levels {
 /** The live overview waits only this long, so that one slow run does not freeze the whole table. */
 const LIVE_WAIT_MS = 400;
 
-/** A level with all of its texts. */
+/** Large enough for a level with all its texts. */
 const LONGEST_LEVEL = 2_000_000;
 
-/** The level that a trainer has sent, if a room can be made of it. */
+/** Validates an uploaded level by checking its hash and creating a world from it. */
 function sentLevel(sent: unknown): CompiledLevel {
   const level = sent as CompiledLevel;
   try {
@@ -37,7 +37,7 @@ function sentLevel(sent: unknown): CompiledLevel {
       return level;
     }
   } catch {
-    // What no world can be made of is refused like any other.
+    // A level that throws is rejected in the same way as any other invalid level.
   }
   throw new Refusal(400, 'noLevel', String(level.id).slice(0, 80));
 }
@@ -54,7 +54,7 @@ interface ById {
   readonly Params: { readonly id: string };
 }
 
-/** What a trainer asks of his classes. */
+/** Adds the instructor's routes for managing classes. */
 export function addClassRoutes(
   app: FastifyInstance,
   store: ClassStore,
@@ -123,15 +123,18 @@ function addOrderRoutes(app: FastifyInstance, store: ClassStore): void {
       if (planned?.n !== withdraw || planned.at === null) throw new Refusal(400, 'malformed', 'withdraw');
     }
     const n = await store.addOrder(params.id, order, Date.now());
-    // The order is stored and will be delivered anyway. Reporting an error would make the instructor repeat it.
+    // The command is stored and will be delivered anyway. Reporting an error would make the instructor repeat
+    // it.
     await store.database
       .tell(`orders ${params.id}`)
-      .catch((error: unknown) => app.log.warn({ err: error }, 'An order will be delivered late'));
+      .catch((error: unknown) =>
+        app.log.warn({ err: error }, 'An instructor command will be delivered late'),
+      );
     return { n };
   });
 }
 
-/** What a trainer does with one seat. */
+/** Adds the instructor's routes for managing individual seats. */
 export function addDeskRoutes(app: FastifyInstance, store: ClassStore): void {
   app.post<ById>('/seats/:id/deny', async ({ params }) => {
     await store.clearSeatRequest('id', params.id);

@@ -6,7 +6,9 @@ type Option = PracticeItem['options'][number];
 
 const letterOf = (place: number): string => String.fromCharCode(97 + place);
 
-/** The options in the order in which they are sent, and their partners in another one: in the file both tell what is right. */
+/**
+ * Shuffles the options and their partners independently, because their order in the file reveals the answer.
+ */
 const sentOrder = (
   { id, options }: PracticeItem,
   salt: number,
@@ -19,9 +21,10 @@ const renamed = (order: readonly Option[], texts: Readonly<Record<string, string
   Object.fromEntries(order.map(({ id }, place) => [letterOf(place), texts[id] ?? '']));
 
 /**
- * A question as a candidate gets it before his end: nothing in it tells what is right, neither a key nor a reason, an id or an order.
+ * Returns the version of a question that a candidate receives during the exam. It omits everything that could
+ * reveal the answer: the key, the explanations, and the original IDs and order.
  *
- * @param salt nothing that the candidate knows
+ * @param salt a value that is never sent to the candidate
  */
 export function asAsked(item: PracticeItem, id: string, salt: number): PracticeItem {
   const { options, partners } = sentOrder(item, salt);
@@ -49,7 +52,7 @@ export function asAsked(item: PracticeItem, id: string, salt: number): PracticeI
   };
 }
 
-/** What an answer to a question as it was asked says of the question as it is written. */
+/** Maps the option letters in an answer to a masked question back to the original option IDs. */
 export function asMeant(item: PracticeItem, answer: Answer, salt: number): Answer {
   const { options, partners } = sentOrder(item, salt);
   const named = (order: readonly Option[], letter: string | undefined) =>

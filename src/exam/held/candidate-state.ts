@@ -1,6 +1,6 @@
 import type { CandidateRow } from './held-types.ts';
 
-/** How a candidate stands, whoever needs the trainer first. */
+/** Candidate states, sorted by how urgently they need the instructor's attention. */
 export const candidateStates = [
   'unverified',
   'asked',
@@ -13,10 +13,10 @@ export const candidateStates = [
 ] as const;
 export type CandidateState = (typeof candidateStates)[number];
 
-/** No word from a browser for this long: its line is down. */
+/** A browser that has not synced for this long is considered offline. */
 const SILENT_MS = 15_000;
 
-/** How somebody stands now. `clock`: the server's wall-clock ms. */
+/** @param clock the server's wall-clock time in ms */
 export function stateOf({ unverified, isAskedFor, now, heard }: CandidateRow, clock: number): CandidateState {
   if (unverified.length > 0) return 'unverified';
   if (isAskedFor) return 'asked';
@@ -26,7 +26,6 @@ export function stateOf({ unverified, isAskedFor, now, heard }: CandidateRow, cl
   return heard !== null && clock - heard > SILENT_MS ? 'offline' : 'working';
 }
 
-/** The candidates in the order in which somebody should look after them. */
 export function byState(candidates: readonly CandidateRow[], clock: number): readonly CandidateRow[] {
   const rank = (one: CandidateRow) => candidateStates.indexOf(stateOf(one, clock));
   return candidates.toSorted((one, other) => rank(one) - rank(other));

@@ -1,22 +1,22 @@
 import { type Exam, limitOf } from '../exam-schema.ts';
 import { type Act, afterAct, type Sitting } from '../sitting.ts';
 
-/** What came on its way when time was up still counts, in ms. */
+/** A grace period for submissions that were in transit when time ran out. */
 export const GRACE_MS = 20_000;
 
-/** When a sitting takes place, by the server's clock. */
+/** When an exam session opens and closes, by the server's clock. */
 export interface ExamWindow {
   readonly from: number;
   readonly until: number;
 }
 
-/** How a candidate stands in time, by the server's clock. */
+/** A candidate's start time, by the server's clock, and their extra time. */
 export interface CandidateTime {
   readonly begunAt: number;
   readonly extraMinutes: number;
 }
 
-/** When time is up for a candidate: extra time also goes beyond the end of the sitting. */
+/** Returns when a candidate's time runs out. Extra time can extend past the end of the exam session. */
 export function endOf(
   { begunAt, extraMinutes }: CandidateTime,
   exam: Pick<Exam, 'minutes'>,
@@ -25,22 +25,23 @@ export function endOf(
   return Math.min(begunAt + limitOf(exam), until) + extraMinutes * 60_000;
 }
 
-/** An act with the exam's time at which the candidate's browser says that it was done. */
+/** An action and the elapsed exam time that the candidate's browser reported for it. */
 export interface TimedAct {
   readonly at: number;
   readonly act: Act;
 }
 
-/** The same with the instant at which the server got it. */
+/** A timed action and the wall-clock time at which the server received it. */
 export interface ArrivedAct extends TimedAct {
   readonly arrived: number;
 }
 
-/** An exam as its acts have made it. */
 export const afterActs = (begun: Sitting, acts: readonly TimedAct[]): Sitting =>
   acts.reduce((sitting, { at, act }) => afterAct(sitting, act, at), begun);
 
-/** What had arrived in time, or all when the trainer lets it count. */
+/**
+ * Returns the submissions that arrived on time, or all of them if the instructor accepts late submissions.
+ */
 export function countedInTime<T extends { readonly arrived: number }>(
   all: readonly T[],
   endsAt: number,
@@ -50,7 +51,8 @@ export function countedInTime<T extends { readonly arrived: number }>(
 }
 
 /**
- * An exam that has ended, from what counts of it. No act is later than it arrived or than the end, whatever a browser says.
+ * Applies the accepted actions and finishes the attempt. The browser's timestamps are not trusted, so each is
+ * capped at the arrival time and at the deadline.
  */
 export function endedSitting(
   begun: Sitting,

@@ -5,128 +5,131 @@ import type { ExamObjective, PracticeItem } from '../item-schema.ts';
 import type { Sitting } from '../sitting.ts';
 import type { ExamWindow, TimedAct } from './held-time.ts';
 
-/** What a trainer decides when he makes a sitting. */
+/** The settings that an instructor chooses when creating an exam session. */
 export interface NewHeldExam extends ExamWindow {
   readonly title: string;
   readonly examId: string;
-  /** What a candidate has to type besides the number; empty: nothing. */
+  /** The password that candidates enter in addition to the PIN. Empty if none is required. */
   readonly password: string;
-  /** The same tasks for everybody, or each his own. */
+  /** Whether all candidates get the same tasks or each gets a separate draw. */
   readonly draw: 'same' | 'own';
-  /** How long results and certificates are kept, in days from the end. */
+  /** How many days results and certificates are retained after the session closes. */
   readonly keptDays: number;
-  /** Withholds the review and the evidence until the sitting closes or the instructor releases them. */
+  /** Withholds the review and the evidence until the session closes or the instructor releases them. */
   readonly holdReview?: boolean;
 }
 
-/** The run of a room, as a candidate's browser sends it: what it was and came to is found by living through it. */
+/** A lab run submitted by a candidate's browser. The server replays it to determine the result. */
 export interface RoomRun extends Partial<Pick<RecordedRun, 'simVersion' | 'earlier'>> {
   readonly entries: readonly unknown[];
   readonly now: number;
   readonly hash: string | null;
 }
 
-/** How an exam stands that is held by the class server. All instants are the server's wall-clock ms. */
+/** The status of a candidate's hosted exam. All times are in ms, by the server's wall clock. */
 export interface HeldNow {
   readonly clock: number;
   readonly extraMinutes: number;
   readonly begunAt: number | null;
-  /** When time is up; null before the beginning. */
+  /** The deadline, or null if the candidate has not started. */
   readonly endsAt: number | null;
-  /** Nothing more is taken, except what the trainer lets count. */
+  /** Whether the exam has ended. Later submissions count only if the instructor accepts them. */
   readonly isOver: boolean;
-  /** How many acts the server has. */
+  /** The number of actions that the server has stored. */
   readonly kept: number;
-  /** Answers and runs of rooms that came after the end, and do not count. */
+  /** The number of answers and lab runs that arrived late and do not count. */
   readonly late: number;
 }
 
-/** What a candidate may know before he begins. */
+/** The details that a candidate can see before starting. */
 export interface HeldFacts extends ExamWindow {
   readonly title: string;
   readonly name: string;
   readonly exam: Exam;
 }
 
-/** The tasks as they are asked. `Level`: what a room is made of, without solution, hints and coach. */
+/** The tasks that are sent to a candidate. Lab levels have no solution, hints or coach. */
 export interface Paper<Level = unknown> {
   readonly sitting: Sitting;
   readonly items: readonly PracticeItem[];
   readonly levels: readonly Level[];
-  /** How long each room takes, about, by the id of its level. */
+  /** The estimated duration of each lab, by level ID. */
   readonly minutes: Readonly<Record<string, number>>;
 }
 
-/** What a candidate's browser asks for when it comes in. */
+/** The data that a candidate's browser loads when it opens the exam. */
 export interface HeldSeat<Level = unknown> {
   readonly facts: HeldFacts;
   readonly now: HeldNow;
-  /** Null before the beginning. */
+  /** Null until the candidate starts. */
   readonly paper: Paper<Level> | null;
-  /** What the server has got of this exam, perhaps from another computer. */
+  /** The actions that the server has already received, possibly from another computer. */
   readonly acts: readonly TimedAct[];
   readonly rooms: Readonly<Record<string, RoomRun>>;
 }
 
-/** What a candidate's browser sends: acts from a number on, counted from 0, and the runs of rooms that have gone on. */
+/**
+ * An update from a candidate's browser: the actions starting at zero-based index `from`, and any changed lab
+ * runs.
+ */
 export interface HeldNews {
   readonly from: number;
   readonly acts: readonly TimedAct[];
   readonly rooms: Readonly<Record<string, RoomRun>>;
 }
 
-/** What a candidate says against the marking of a task; null: the trainer has not answered. */
+/** A candidate's objection to how a task was graded. `answer` is null until the instructor replies. */
 export interface Appeal {
   readonly task: string;
   readonly said: string;
   readonly answer: string | null;
 }
 
-/** A task that counts for nobody any more, and why. */
+/** A task that is excluded from grading for all candidates, with the reason. */
 export interface Withdrawn {
   readonly task: string;
   readonly why: string;
 }
 
-/** What may have changed of a result. */
+/** The parts of a result that can change after it is issued. */
 export interface ResultNews {
   readonly code: string;
   readonly appeals: readonly Appeal[];
   readonly withdrawn: readonly Withdrawn[];
 }
 
-/** What a candidate sees after his end. */
+/** The result and review that a candidate sees after finishing. */
 export interface HeldResult {
-  /** By which everybody can ask the server for this marking. */
+  /** The public verification code for this result. */
   readonly code: string;
   readonly evidence: Evidence;
-  /** The questions that were asked, with keys and reasons. */
+  /** The questions in the exam, including answer keys and explanations. */
   readonly items: readonly PracticeItem[];
   readonly objectives: readonly ExamObjective[];
 }
 
-/** What a server says of a certificate that it has issued. */
+/** The server's response to a certificate lookup. */
 export interface CertificateAnswer {
-  /** The exam was marked anew since: what stands here is not what stands on the sheet. */
+  /** Whether the exam has been regraded, in which case these values supersede the printed certificate. */
   readonly isChanged: boolean;
   readonly name: string;
-  /** What the exam is called, by language. */
+  /** The exam's title, by language. */
   readonly titles: Readonly<Record<string, string>>;
   readonly finishedAt: number;
   readonly points: number;
   readonly isPassed: boolean;
-  /** Until when the server can say so. */
+  /** When the record expires and the certificate can no longer be verified. */
   readonly keptUntil: number;
 }
 
-/** A candidate as the trainer sees him. */
+/** A candidate as shown on the instructor dashboard. */
 export interface CandidateRow {
   readonly id: string;
   readonly name: string;
-  /** Somebody with another browser asks for this seat. */
+  /** Whether another browser has requested this seat. */
   readonly isAskedFor: boolean;
   readonly now: HeldNow;
-  /** When his browser was last heard of; null: never. */
+  /** When the candidate's browser last synced, or null if it never has. */
   readonly heard: number | null;
   readonly done: number;
   readonly tasks: number;
@@ -148,7 +151,7 @@ export type LabDecision = 'exclude' | 'noCredit';
 /** All that a candidate can see while the review is withheld. */
 export type ExamScore = Pick<Evidence['result'], 'points' | 'isPassed'>;
 
-/** A sitting as the trainer sees it. */
+/** An exam session as shown on the instructor dashboard. */
 export interface HeldOverview {
   readonly facts: Omit<HeldFacts, 'name'> & Pick<NewHeldExam, 'password' | 'draw'>;
   readonly pin: string;
@@ -160,12 +163,12 @@ export interface HeldOverview {
   readonly withdrawn: readonly Withdrawn[];
 }
 
-/** What the engine says of a question when it plays each answer again. */
+/** The result of validating an answer key by running each option in the simulator. */
 export interface Proof {
   readonly holds: boolean;
-  /** What is wrong with its key, a line each. */
+  /** One message for each problem with the answer key. */
   readonly faults: readonly string[];
 }
 
-/** An exam that a sitting can be made of. */
+/** An exam for which an instructor can create a session. */
 export type ExamOffer = Pick<Exam, 'id' | 'minutes' | 'text'>;

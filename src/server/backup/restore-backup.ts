@@ -10,8 +10,8 @@ import { invalidBackup, readBackupFile } from './backup-file.ts';
 import { existingDataTables } from './create-backup.ts';
 
 /**
- * Browsers may have received orders that were issued after the backup, and would ignore new orders that reused those
- * numbers. Numbering therefore resumes after a gap.
+ * Browsers may have received instructor commands that were issued after the backup, and would ignore new
+ * commands that reused those numbers. Numbering therefore resumes after a gap.
  */
 const ORDER_NUMBER_GAP = 100_000;
 

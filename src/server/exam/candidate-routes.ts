@@ -8,10 +8,10 @@ import { appealSchema, newsSchema } from './exam-messages.ts';
 import type { HeldExams } from './held-exams.ts';
 import type { Marks } from './marks.ts';
 
-/** Runs of rooms are sent whole. */
+/** The limit is high because each update contains complete lab runs. */
 const LONGEST_NEWS = 4_000_000;
 
-/** What a candidate's browser asks of the exam that it sits in. */
+/** Adds the routes that a candidate's browser uses to take an exam and get the result. */
 export function addCandidateRoutes(
   app: FastifyInstance,
   store: ClassStore,
@@ -60,7 +60,7 @@ export function addCandidateRoutes(
   });
 }
 
-/** The result of an exam with all that explains it. */
+/** Returns a candidate's result, with the questions and objectives needed to review it. */
 export async function resultFor(
   exams: HeldExams,
   marks: Marks,

@@ -10,7 +10,7 @@ interface ByCode {
   readonly Params: { readonly code: string };
 }
 
-/** What everybody may ask: whether a certificate is valid, and the key that this server signs with. */
+/** Adds the public routes for verifying a certificate and downloading the server's public key. */
 export function addCertificateRoutes(
   app: FastifyInstance,
   store: ClassStore,

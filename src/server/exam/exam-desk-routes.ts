@@ -20,7 +20,7 @@ interface ById {
   readonly Params: { readonly id: string };
 }
 
-/** What a trainer asks of the exams that he holds. */
+/** Adds the instructor's routes for managing exam sessions. */
 export function addExamDeskRoutes(
   app: FastifyInstance,
   store: ClassStore,
@@ -51,7 +51,7 @@ export function addExamDeskRoutes(
     return {};
   });
 
-  // Who is marked already is marked anew when somebody asks for his result.
+  // Existing results are regraded the next time they are requested.
   app.post<ById>('/exams/:id/withdrawn', async (request) => {
     const { id } = await examOf(request);
     const { task, why } = read(withdrawSchema, request.body);

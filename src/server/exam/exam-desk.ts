@@ -10,7 +10,7 @@ import type { Marks } from './marks.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
-/** Makes a sitting: a class whose seats take an exam. */
+/** Creates an exam session, which is stored as a class with exam settings. */
 export async function makeExam(
   store: ClassStore,
   exams: HeldExams,
@@ -37,7 +37,7 @@ export async function makeExam(
   }
 }
 
-/** All candidates of a sitting at a glance. Who has ended is marked. */
+/** Returns the status of every candidate in an exam session, and grades those who have finished. */
 export async function examOverview(
   store: ClassStore,
   exams: HeldExams,

@@ -21,14 +21,14 @@ const run = z.strictObject({
   hash: z.string().check(z.regex(/^[0-9a-f]{16}$/)),
 });
 
-/** What a candidate's browser sends. */
+/** Validates a progress update from a candidate's browser. */
 export const newsSchema: z.ZodMiniType<HeldNews> = z.strictObject({
   from: count,
   acts: z.array(z.strictObject({ at: count, act })).check(z.maxLength(5000)),
   rooms: z.record(name, run),
 });
 
-/** What a trainer asks for when he makes a sitting. */
+/** Validates a request to create an exam session. */
 export const newExamSchema: z.ZodMiniType<NewHeldExam> = z.strictObject({
   title: lineOf(LONGEST_NAME),
   examId: name,
@@ -42,12 +42,12 @@ export const newExamSchema: z.ZodMiniType<NewHeldExam> = z.strictObject({
 
 export const labDecisionSchema = z.strictObject({ task: name, decision: z.enum(['exclude', 'noCredit']) });
 
-/** Extra time for a candidate, in minutes, in place of what he had. */
+/** A candidate's total extra time, which replaces any previous value. */
 export const extraSchema = z.strictObject({ minutes: z.int().check(z.minimum(0), z.maximum(600)) });
 
-/** What a candidate says against the marking of a task. */
+/** A candidate's objection to how a task was graded. */
 export const appealSchema = z.strictObject({ task: name, said: lineOf(LONGEST_TEXT) });
-/** What the trainer answers. */
+/** The instructor's reply to an appeal. */
 export const answerSchema = z.strictObject({ task: name, answer: lineOf(LONGEST_TEXT) });
-/** A task that is to count for nobody, and why. */
+/** A request to exclude a task from grading for all candidates, with the reason. */
 export const withdrawSchema = z.strictObject({ task: name, why: lineOf(LONGEST_TEXT) });

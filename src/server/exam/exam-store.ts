@@ -11,11 +11,11 @@ import type {
 } from '#exam';
 import { type Database, insertsOf, type Row, type Statement } from '../store/sql.ts';
 
-/** What a candidate's exam is made of besides its acts. */
+/** A candidate's enrollment and timing. Their actions are stored separately. */
 export interface CandidateRecord {
   readonly seat: string;
   readonly seed: number;
-  /** Decides in which order options are sent. */
+  /** Determines how the answer options are shuffled. */
   readonly salt: number;
   readonly begunAt: number | null;
   readonly extraMinutes: number;
@@ -23,23 +23,22 @@ export interface CandidateRecord {
   readonly countsLate: boolean;
 }
 
-/** That a run of a room has come, and when. */
+/** Records when the server received a run of a lab. */
 export interface RunArrival {
   readonly room: string;
   readonly arrived: number;
 }
 
-/** The run of a room as it came. */
 export interface ArrivedRun extends RunArrival {
   readonly run: RoomRun;
 }
 
-/** A marking of somebody's exam. */
+/** One version of a candidate's graded result. */
 export interface ResultRecord {
   readonly version: number;
-  /** By which everybody can ask whether it is valid. */
+  /** The public verification code. */
   readonly code: string;
-  /** Of what it was marked: another one asks for a new marking. */
+  /** A hash of the grading inputs. The exam is regraded if it changes. */
   readonly basis: string;
   readonly evidence: Evidence;
 }
@@ -79,7 +78,7 @@ export const insertCandidate = (seat: string, seed: number, salt: number): State
   values: [seat, seed, salt],
 });
 
-/** Sittings, their candidates and their results. */
+/** Stores exam sessions, candidates and results. */
 export class ExamStore {
   private readonly database: Database;
 
@@ -144,7 +143,7 @@ export class ExamStore {
     return new Map(rows.map((row) => [text(row, 'seat'), candidateOf(row)]));
   }
 
-  /** An exam begins once, whoever asks how often. */
+  /** Records the start time. Repeated calls have no effect. */
   async begin(seat: string, at: number): Promise<void> {
     await this.database.all('update exam_seats set begun = $2 where seat = $1 and begun is null', seat, at);
   }
@@ -157,7 +156,7 @@ export class ExamStore {
     await this.database.all('update exam_seats set late = 1 where seat = $1', seat);
   }
 
-  /** Keeps what has come; acts that are here already stay as they are. */
+  /** Stores a progress update. Existing actions are never overwritten. */
   async add(
     { classId, seat }: { readonly classId: string; readonly seat: string },
     { from, acts, rooms }: HeldNews,
@@ -192,7 +191,7 @@ export class ExamStore {
     return rows.map(actOf);
   }
 
-  /** When the runs of rooms came, the newest of each room last. */
+  /** Returns when each lab run was received, oldest first within each lab. */
   async runArrivals(seat: string): Promise<readonly RunArrival[]> {
     const rows = await this.database.all(
       'select room, arrived from exam_runs where seat = $1 order by room, late',
@@ -206,7 +205,7 @@ export class ExamStore {
     return rows.map((row) => ({ ...arrivalOf(row), run: JSON.parse(text(row, 'run')) as RoomRun }));
   }
 
-  /** Tasks that count for nobody any more, and why. */
+  /** Returns the tasks that are excluded from grading, with the reasons. */
   async withdrawn(classId: string): Promise<readonly Withdrawn[]> {
     const rows = await this.database.all(
       'select * from exam_withdrawn where class = $1 order by task',
@@ -225,7 +224,7 @@ export class ExamStore {
     );
   }
 
-  /** False when this candidate has appealed against the task before. */
+  /** Returns false if the candidate has already appealed this task. */
   async appeal(
     { classId, seat }: { readonly classId: string; readonly seat: string },
     { task, said }: Pick<Appeal, 'task' | 'said'>,
@@ -251,7 +250,7 @@ export class ExamStore {
     );
   }
 
-  /** What all candidates of a sitting have said, the oldest first. */
+  /** Returns all appeals in an exam session, oldest first. */
   async appeals(classId: string): Promise<readonly (Appeal & { readonly seat: string })[]> {
     const rows = await this.database.all(
       'select * from exam_appeals where class = $1 order by made, seat, task',
@@ -265,7 +264,7 @@ export class ExamStore {
     }));
   }
 
-  /** The newest marking. */
+  /** Returns the latest version of a candidate's result. */
   async result(seat: string): Promise<ResultRecord | null> {
     const [row] = await this.database.all(
       'select * from exam_results where seat = $1 order by version desc limit 1',
@@ -274,13 +273,13 @@ export class ExamStore {
     return row === undefined ? null : resultOf(row);
   }
 
-  /** Whose marking has this code. */
+  /** Returns the ID of the seat whose result has this verification code. */
   async seatOfCode(code: string): Promise<string | null> {
     const [row] = await this.database.all('select seat from exam_results where code = $1', code);
     return row === undefined ? null : text(row, 'seat');
   }
 
-  /** Another process may have marked the same: its version stays then. */
+  /** Stores a result, unless another server has already stored the same version. */
   async addResult(
     { classId, seat }: { readonly classId: string; readonly seat: string },
     { version, code, basis, evidence }: ResultRecord,

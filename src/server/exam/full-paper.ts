@@ -2,26 +2,30 @@ import { simVersion } from '#domain';
 import type { Exam, ExamRoom, Proof, Stock } from '#exam';
 import type { CompiledLevel } from '#levels';
 
-/** Exams, questions and levels from which sittings are made. */
+/** Provides the exams, questions and levels from which exam sessions are created. */
 export interface ExamSource {
   exams(): readonly Exam[];
-  /** What an exam draws from. */
   stockOf(examId: string): Stock;
   level(id: string): CompiledLevel | null;
-  /** Plays each answer to a question again; null when there is no such question any more. */
+  /** Validates a question's answer key in the simulator. Returns null if the question no longer exists. */
   prove(id: string): Promise<Proof | null>;
 }
 
-/** All that the tasks of a sitting are drawn from and marked by. It is kept with it: a later release changes nothing. */
+/**
+ * Everything needed to draw and grade an exam session's tasks. It is stored with the session, so that a later
+ * release cannot change it.
+ */
 export interface FullPaper {
-  /** The rules version when the sitting was created. */
+  /** The rules version when the exam session was created. */
   readonly simVersion: number;
   readonly exam: Exam;
   readonly stock: Stock;
   readonly levels: Readonly<Record<string, CompiledLevel>>;
 }
 
-/** Gathers what an exam can ask for; null when there is no such exam, or a level of it cannot be read. */
+/**
+ * Collects an exam's questions and labs. Returns null if the exam does not exist or a level cannot be loaded.
+ */
 export function fullPaper({ stockOf, level }: ExamSource, examId: string): FullPaper | null {
   const stock = stockOf(examId);
   const exam = stock.exams.find(({ id }) => id === examId);
@@ -37,7 +41,7 @@ export function fullPaper({ stockOf, level }: ExamSource, examId: string): FullP
   return { simVersion, exam, stock: { ...stock, exams: [exam] }, levels };
 }
 
-/** A level as a candidate gets it: without its solution, and without a word that helps. */
+/** Returns a level for use in an exam, without its solution, hints, coach or lessons. */
 export function withoutHelp({ coach: _coach, tempting: _answers, ...level }: CompiledLevel): CompiledLevel {
   const texts = Object.entries(level.texts).map(([language, { twists: _, tempting: __, ...text }]) => {
     const objectives = Object.entries(text.objectives).map(([id, { title }]) => [id, { title, hints: [] }]);

@@ -24,10 +24,10 @@ import { type FullPaper, withoutHelp } from './full-paper.ts';
 
 /** Seeds are unsigned 32-bit numbers. */
 const SEEDS = 2 ** 32;
-/** Papers that are kept at hand; the others are read again. */
+/** The number of exam sessions whose content is cached. Others are reloaded from the database. */
 const AT_HAND = 8;
 
-/** What has come of an exam so far. */
+/** The actions and lab runs that have been received from a candidate. */
 interface Arrived {
   readonly acts: readonly ArrivedAct[];
   readonly arrivals: readonly RunArrival[];
@@ -35,13 +35,13 @@ interface Arrived {
 
 type SeatOfExam = Pick<Seat, 'id' | 'classId' | 'name'>;
 
-/** The exams that this server holds: who sits where in time, what he is asked, and what has come of him. */
+/** Runs hosted exams: tracks each candidate's time, serves their tasks and records their submissions. */
 export class HeldExams {
   readonly store: ExamStore;
   readonly now: () => number;
   private readonly papers = new Map<string, Promise<FullPaper>>();
 
-  /** @param now wall-clock ms: the only clock that counts */
+  /** @param now returns the authoritative wall-clock time in ms */
   constructor(store: ExamStore, now: () => number) {
     this.store = store;
     this.now = now;
@@ -75,7 +75,9 @@ export class HeldExams {
     return insertCandidate(id, draw === 'same' ? seed : randomInt(SEEDS), randomInt(SEEDS));
   }
 
-  /** A withheld review opens when the sitting has closed and no candidate with extra time is still working. */
+  /**
+   * A withheld review opens when the session has closed and no candidate with extra time is still working.
+   */
   async isReviewHeld(classId: string): Promise<boolean> {
     const settings = await this.settings(classId);
     if (settings.holdReview !== true) return false;
@@ -89,7 +91,7 @@ export class HeldExams {
     return false;
   }
 
-  /** What somebody's browser needs to go on, wherever he was before. */
+  /** Returns everything that a candidate needs to resume the exam in any browser. */
   async seat(seat: SeatOfExam): Promise<HeldSeat<CompiledLevel>> {
     const [candidate, settings, { exam }] = await Promise.all([
       this.candidate(seat.id),
@@ -108,7 +110,7 @@ export class HeldExams {
     };
   }
 
-  /** Begins the exam when it is time for it. */
+  /** Starts a candidate's exam if the session is open. */
   async begin(seat: SeatOfExam): Promise<HeldSeat<CompiledLevel>> {
     const { from, until } = await this.settings(seat.classId);
     const now = this.now();
@@ -119,7 +121,10 @@ export class HeldExams {
     return this.seat(seat);
   }
 
-  /** Takes what a browser has sent. What comes after the end is kept as well, and counts when the trainer says so. */
+  /**
+   * Stores a progress update. Late submissions are also stored, but count only if the instructor accepts
+   * them.
+   */
   async take(seat: SeatOfExam, news: HeldNews): Promise<HeldNow> {
     const [candidate, settings, { exam, simVersion }] = await Promise.all([
       this.candidate(seat.id),
@@ -157,7 +162,10 @@ export class HeldExams {
     return { acts, arrivals };
   }
 
-  /** The rooms in which something can still be done: what ends one brings its last run along. */
+  /**
+   * Returns the labs that still accept runs. A lab's final run arrives in the same update as the action that
+   * ends it.
+   */
   private async openRooms(
     classId: string,
     { seed }: CandidateRecord,
@@ -169,7 +177,7 @@ export class HeldExams {
     return tasks.flatMap((task) => (task.kind === 'room' && task.endedAt === null ? [task.id] : []));
   }
 
-  /** How somebody stands in time; `arrivals`: of his rooms. */
+  /** Computes a candidate's deadline, whether their exam has ended, and how many submissions were late. */
   standing(
     { begunAt, extraMinutes, countsLate }: CandidateRecord,
     settings: NewHeldExam,
@@ -187,7 +195,7 @@ export class HeldExams {
     return { clock, extraMinutes, begunAt, endsAt, isOver, kept: acts.length, late };
   }
 
-  /** The tasks as they are asked, without anything that tells what is right. */
+  /** Returns a candidate's tasks, without any data that could reveal the answers. */
   async sentPaper(
     classId: string,
     { seed, salt }: Pick<CandidateRecord, 'seed' | 'salt'>,
@@ -196,7 +204,7 @@ export class HeldExams {
     const drawn = beginSitting(exam, stock, seed);
     const sentId = (index: number) => `q${index + 1}`;
     return {
-      // Whoever knows the seed knows in which order the options are written.
+      // Hide the seed, because it would reveal the original order of the options.
       sitting: {
         ...drawn,
         seed: 0,
@@ -214,5 +222,5 @@ export class HeldExams {
   }
 }
 
-/** Whether a candidate has said that he is done. */
+/** Whether the candidate has submitted the exam. */
 const hasFinished = (acts: readonly TimedAct[]): boolean => acts.some(({ act }) => act.act === 'finish');

@@ -174,7 +174,7 @@ function finalSitting({ exam, stock }: FullPaper, { candidate, acts, time }: Sub
   return { ...ended, tasks };
 }
 
-/** When the newest answer to each question came. */
+/** Returns when the latest answer to each question was received. */
 function answersArrived({ tasks }: Sitting, acts: readonly ArrivedAct[]): Readonly<Record<string, number>> {
   const arrived: Record<string, number> = {};
   let now = 0;

@@ -2,9 +2,9 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'no
 import type { HeldEvidence } from '#exam';
 import type { ClassStore } from '../store/class-store.ts';
 
-/** With what the server signs the evidence of exams that it has held. */
+/** The key with which the server signs evidence files. */
 export interface SigningKey {
-  /** What everybody may see: the 32 bytes of an Ed25519 key in base64url. */
+  /** The 32-byte Ed25519 public key, in base64url. */
   readonly open: string;
   sign(text: string): HeldEvidence['signature'];
 }
@@ -12,7 +12,9 @@ export interface SigningKey {
 const newKey = (): string =>
   generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }) as string;
 
-/** The same key in each process and after a new start. */
+/**
+ * Loads or creates the key. It is stored in the database, so all servers share it and it survives restarts.
+ */
 export async function signingKey(store: ClassStore): Promise<SigningKey> {
   const secret = createPrivateKey(await store.fact('examKey', newKey));
   const open = String(createPublicKey(secret).export({ format: 'jwk' }).x);

@@ -13,13 +13,13 @@ export interface RunContext {
   readonly level: CompiledLevel;
   readonly seed: number;
   readonly orders: readonly Order[];
-  /** The rules version when the class or sitting was created. */
+  /** The rules version when the class or exam session was created. */
   readonly oldestRules: number;
 }
 
 export const UNSUPPORTED_RULES: Doubt = { seq: null, why: 'rules' };
 
-/** Verifies a run from its start. The follower can then continue with later entries. */
+/** Verifies a run from its start. The returned replayer can then continue with later entries. */
 export async function followRun(
   { level, seed, orders, oldestRules }: RunContext,
   run: RecordedRun,

@@ -10,8 +10,8 @@ interface Waiting {
 }
 
 /**
- * The judge in a process of its own: living through logs must not keep orders and logs waiting. When it ends, what was asked
- * fails, and the next question begins a new one, which knows nothing.
+ * Runs the verifier in a child process, so that replays do not delay instructor commands or log uploads. If
+ * the process exits, pending requests fail, and the next request starts a new process with no cached state.
  */
 export class JudgeProcess {
   private readonly file: string;
@@ -21,7 +21,7 @@ export class JudgeProcess {
   /** Increases whenever the process exits, which discards its levels and runs. */
   generation = 0;
 
-  /** @param file the module of the judge, which lies elsewhere in the package */
+  /** @param file the path of the worker module, which differs in the installed package */
   constructor(file: string) {
     this.file = file;
   }

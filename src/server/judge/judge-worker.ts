@@ -3,7 +3,7 @@ import { RunVerifier } from './run-verifier.ts';
 
 const verifier = new RunVerifier();
 
-/** An answer that nobody waits for any more is no fault: the server may have been killed. */
+/** Send errors are ignored, because the server may have been killed. */
 const send = (message: object) => process.send?.(message, undefined, undefined, () => {});
 
 process.on('message', async ({ id, question }: { readonly id: number; readonly question: Question }) => {
@@ -14,7 +14,7 @@ process.on('message', async ({ id, question }: { readonly id: number; readonly q
   }
 });
 
-// The server is gone: nobody will ask any more.
+// Exit when the server process has exited.
 process.on('disconnect', () => process.exit());
 // Ctrl+C and service managers signal the whole process group. The server stops this process when it is done with it.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});

@@ -4,15 +4,21 @@ import type { CompiledLevel } from '#levels';
 import { FIRST_RECORDED_RULES } from '#session';
 import { followRun } from './follow-run.ts';
 
-/** What a room of an exam has come to: its run as a save with its report, or why it is not what its browser says. */
+/** The result of replaying an exam lab: its save and report, or the reason that verification failed. */
 export type LivedRoom =
   | { readonly ok: true; readonly save: unknown; readonly report: RoomReport }
   | { readonly ok: false; readonly doubt: Doubt };
 
-/** No run lasts longer than this after its deadline, whatever a browser says: it has ended by then. */
+/**
+ * Every valid run ends within this time after the level's deadline. Longer runs are rejected without a
+ * replay.
+ */
 const BEYOND_MS = 3_600_000;
 
-/** Verifies an exam lab, in which only the candidate may act. `oldestRules` is the sitting's rules version. */
+/**
+ * Verifies an exam lab, in which only the candidate may act. `oldestRules` is the exam session's rules
+ * version.
+ */
 export async function liveRoom(
   level: CompiledLevel,
   seed: number,

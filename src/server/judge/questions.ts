@@ -3,7 +3,6 @@ import type { CompiledLevel } from '#levels';
 import { liveRoom } from './live-room.ts';
 import type { LogUpdate, RunVerifier } from './run-verifier.ts';
 
-/** A request to the verifier process. */
 export type Question =
   | { readonly t: 'loadLevel'; readonly key: string; readonly level: CompiledLevel }
   | { readonly t: 'verify'; readonly update: LogUpdate }

@@ -1,8 +1,8 @@
 const PATIENCE_MS = 10_000;
-/** Longest answer in bytes: keys and tokens are short. */
+/** Key sets and tokens are small, so larger responses are rejected. */
 const LONGEST_ANSWER = 256_000;
 
-/** Asks a platform. It may neither send the server elsewhere nor keep it busy. */
+/** Sends a request to a platform, with a timeout and a response size limit. Redirects are not followed. */
 export async function callPlatform(address: string, request: RequestInit): Promise<Response> {
   const signal = AbortSignal.timeout(PATIENCE_MS);
   const response = await fetch(address, { ...request, redirect: 'manual', signal });
@@ -15,7 +15,7 @@ export async function callPlatform(address: string, request: RequestInit): Promi
     length += value.length;
     if (length > LONGEST_ANSWER) {
       await reader?.cancel();
-      throw new Error(`The answer of ${address} is too long`);
+      throw new Error(`The response from ${address} is too long`);
     }
     parts.push(value);
   }

@@ -7,9 +7,9 @@ import { keyOf, takesGradesAt } from './platforms.ts';
 import { newestResult, scoreOf } from './result.ts';
 import { scoreMessage } from './score-message.ts';
 
-/** How often it looks for news. */
+/** How often to check for new results. */
 const LOOK_MS = 2000;
-/** Shortest and longest wait after a failure. */
+/** The initial and maximum retry delays after a failure. */
 const AGAIN_MS = { first: 5000, longest: 3_600_000 };
 /** Statuses with which a platform rejects one particular grade. */
 const REJECTED = [400, 403, 404, 409, 410, 422];
@@ -23,8 +23,8 @@ interface Pause {
 }
 
 /**
- * Hands results over to the platforms. What has been found and what a platform has taken both stand in the store: while they
- * differ, the newest result is sent again, also after a new start.
+ * Sends grades to LTI platforms. The database holds each seat's latest result and the last one that the
+ * platform accepted. Delivery is retried until the two match, even across restarts.
  */
 export class GradeReturn {
   private readonly lines: ReadonlyMap<string, PlatformLine>;
@@ -32,7 +32,7 @@ export class GradeReturn {
   private readonly lti: LtiStore;
   private readonly overview: Overview;
   private readonly tell: (text: string) => void;
-  /** By platform, or by seat where a platform refuses this one only. */
+  /** Keyed by platform, or by seat if the failure affects only one learner. */
   private readonly pauses = new Map<string, Pause>();
   private readonly timer: ReturnType<typeof setInterval>;
   private looking: Promise<void> | null = null;
@@ -49,7 +49,7 @@ export class GradeReturn {
     this.tell = tell;
     this.timer = setInterval(() => {
       this.looking ??= this.look()
-        // What could not be read or judged is looked at again next time.
+        // Results that could not be read or verified are retried at the next poll.
         .catch((error) =>
           tell(`Grades could not be processed: ${describeError(error)}. They will be retried.`),
         )
@@ -64,7 +64,7 @@ export class GradeReturn {
     await this.looking;
   }
 
-  /** Ends all waiting after an outage, because an instructor may just have corrected the setup. */
+  /** Clears all retry delays, because an instructor may have just corrected the configuration. */
   retryNow(): void {
     this.pauses.clear();
   }
@@ -76,7 +76,7 @@ export class GradeReturn {
       if (seat.result === seat.sent || seat.retryAt > Date.now()) continue;
       waiting.set(seat.platform, [...(waiting.get(seat.platform) ?? []), seat]);
     }
-    // One that does not answer keeps no other waiting.
+    // Send in parallel, so that an unresponsive platform does not delay the others.
     await Promise.all([...waiting].map(([platform, seats]) => this.sendAll(platform, seats)));
   }
 

@@ -21,10 +21,9 @@ import {
 import { openClass, seatIdOf, takeSeat } from './take-seat.ts';
 import { toolKey } from './tool-key.ts';
 
-/** What learning platforms need of the world outside. */
 export interface LtiParts {
   readonly settings: LtiSettings;
-  /** The level that a link names; null when there is none of that name. */
+  /** Loads the level that a link specifies. Returns null if the ID is unknown. */
   readonly loadLevel: (id: string) => CompiledLevel | null;
   /** Receives warnings for the administrator instead of the server log. */
   readonly tell?: (text: string) => void;
@@ -43,7 +42,7 @@ const statusOf: Readonly<Record<LaunchProblem, number>> = {
   noLevel: 404,
 };
 
-/** What came with a request, by its address or as a form. */
+/** A request's query parameters or form fields. */
 type Fields = Readonly<Record<string, string | undefined>>;
 
 const fieldsOf = (value: unknown): Fields =>
@@ -148,7 +147,7 @@ export async function addLtiRoutes(
     tool.get('/lti/binding.js', (_request, reply) => reply.type('text/javascript').send(BINDING_SCRIPT));
     tool.get('/lti/login', async ({ query }, reply) => logIn(settings, secret, fieldsOf(query), reply));
     tool.post('/lti/login', async ({ body }, reply) => logIn(settings, secret, fieldsOf(body), reply));
-    // Who loads the page anew asks without what the platform has sent.
+    // Reloading the page sends a GET request without the platform's launch data.
     tool.get('/lti/launch', async () => {
       throw new NoLaunch('old');
     });

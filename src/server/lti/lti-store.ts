@@ -8,7 +8,7 @@ const postponeExpiry = (classId: string) => ({
   values: [classId, Date.now()],
 });
 
-/** Whose seat it is at the platform, and how its result stands. */
+/** Links a seat to a platform user and tracks the delivery of their grade. */
 export interface LtiSeat {
   readonly seat: string;
   readonly platform: string;
@@ -20,13 +20,13 @@ export interface LtiSeat {
   readonly submittedAt: number;
   readonly rejections: number;
   readonly retryAt: number;
-  /** What the desk last said of itself. */
+  /** The desk's latest state, as JSON. */
   readonly state: string;
-  /** The same when its result was last looked at; empty before the first look. */
+  /** The desk state from which `result` was computed. Empty before the first poll. */
   readonly seen: string;
 }
 
-/** What the server keeps for learning platforms, beside classes and seats. */
+/** Stores LTI nonces and the grade delivery status of each seat. */
 export class LtiStore {
   private readonly database: Database;
 
@@ -38,7 +38,7 @@ export class LtiStore {
     return new LtiStore(database);
   }
 
-  /** False when this nonce was used before. */
+  /** Marks a nonce as used. Returns false if it has been used before. */
   async useNonce(nonce: string, until: number): Promise<boolean> {
     await this.database.all('delete from lti_nonces where until < $1', Date.now());
     const rows = await this.database.all(
@@ -67,7 +67,10 @@ export class LtiStore {
     ]);
   }
 
-  /** Notes where the result of a seat belongs, and lets this launch's browser open it. A class that is launched is kept. */
+  /**
+   * Records a seat's grade column, grants the launching browser access to the seat, and postpones the class's
+   * expiry.
+   */
   async seatLaunched(
     { seat, platform, learner, lineItem }: Pick<LtiSeat, 'seat' | 'platform' | 'learner' | 'lineItem'>,
     { classId, tokenHash }: { readonly classId: string; readonly tokenHash: string },
@@ -84,7 +87,10 @@ export class LtiStore {
     ]);
   }
 
-  /** Seats whose result may have changed or is not yet with the platform. Those of classes that are gone are forgotten. */
+  /**
+   * Returns the seats whose result may have changed or has not been delivered. Also removes the rows of
+   * deleted seats.
+   */
   async news(): Promise<readonly LtiSeat[]> {
     await this.database.all('delete from lti_seats where seat not in (select id from seats)');
     const rows = await this.database.all(

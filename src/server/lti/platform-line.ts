@@ -5,7 +5,7 @@ import type { Platform } from './platforms.ts';
 import type { ToolKey } from './tool-key.ts';
 
 const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
-/** A token is replaced a little before it ends. */
+/** An access token is renewed this long before it expires. */
 const SPARE_MS = 60_000;
 
 /** An error response to a score request. */
@@ -18,10 +18,12 @@ export class ScoreError extends Error {
   }
 }
 
-/** What the server itself asks of a platform: its keys, a token, and to take a grade. */
+/**
+ * Makes the server's requests to a platform: fetching its keys, getting an access token and posting scores.
+ */
 export class PlatformLine {
   readonly platform: Platform;
-  /** The keys with which it signs launches. */
+  /** The public keys that verify the platform's launches. */
   readonly keys: JWTVerifyGetKey;
   private readonly toolKey: ToolKey;
   private token = { value: '', until: 0 };

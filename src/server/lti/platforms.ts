@@ -6,28 +6,28 @@ const isWebAddress = (text: string): boolean =>
 
 const name = z.string().check(z.minLength(1), z.maxLength(500));
 const webAddress = name.check(
-  z.refine(isWebAddress, { error: 'has to be an address with https:// or http://' }),
+  z.refine(isWebAddress, { error: 'must be a URL that starts with https:// or http://' }),
 );
 
 const platformSchema = z.strictObject({
-  /** What the platform calls itself. */
+  /** The platform's issuer identifier. */
   issuer: name,
-  /** What it calls this tool. */
+  /** The client ID that the platform assigned to this tool. */
   clientId: name,
   deployments: z.array(name).check(z.minLength(1)),
-  /** Its addresses: where learners are sent to log on, where a token is had, and where its keys are. */
+  /** The platform's authentication, access token and key set URLs. */
   login: webAddress,
   token: webAddress,
   keys: webAddress,
-  /** For whom a request for a token is meant, where that is not the address for it. */
+  /** The audience for access token requests, if it differs from the token URL. */
   audience: z.optional(name),
-  /** Where grades may go besides the hosts above. */
+  /** Additional origins to which grades may be sent. */
   grades: z.optional(z.array(webAddress)),
 });
 
 /** The contents of `lti.json`. */
 export const ltiSettingsSchema = z.strictObject({
-  /** Where browsers reach this server. */
+  /** This server's public URL. */
   address: z.pipe(
     webAddress,
     z.transform((text) => new URL(text).href.replace(/\/*$/, '/')),
@@ -35,11 +35,11 @@ export const ltiSettingsSchema = z.strictObject({
   platforms: z.array(platformSchema),
 });
 
-/** A learning platform that may launch levels here, as `lti.json` has it. */
+/** An LMS that is registered in `lti.json` and can launch levels. */
 export type Platform = z.infer<typeof platformSchema>;
 export type LtiSettings = z.infer<typeof ltiSettingsSchema>;
 
-/** Reads `lti.json`, or says what is wrong in it and where. */
+/** Parses `lti.json`. On failure, returns the first error and its location. */
 export function readLtiSettings(text: string): Result<LtiSettings, string> {
   let value: unknown;
   try {
@@ -53,7 +53,7 @@ export function readLtiSettings(text: string): Result<LtiSettings, string> {
   return err(`${issue?.path.join('.') || 'the file'}: ${issue?.message}`);
 }
 
-/** Where the tool answers platforms: what has to be entered there. */
+/** Returns the tool URLs that an administrator registers with a platform. */
 export const toolAddresses = ({ address }: Pick<LtiSettings, 'address'>) => ({
   login: `${address}lti/login`,
   launch: `${address}lti/launch`,
@@ -64,13 +64,13 @@ export const toolAddresses = ({ address }: Pick<LtiSettings, 'address'>) => ({
 export function ltiStartupText(settings: LtiSettings): string {
   const { login, launch, keys } = toolAddresses(settings);
   return `
-For learning platforms (LTI 1.3), ${settings.platforms.length} registered:
+LTI 1.3 tool URLs (platforms registered: ${settings.platforms.length}):
   login ${login}  launch ${launch}  keys ${keys}
   If a platform cannot reach the keys URL (Moodle blocks private addresses and unusual ports),
   paste the PEM public key from ${settings.address}lti/key.pem instead.`;
 }
 
-/** One platform may know this tool by several names. */
+/** Identifies a registration. One platform can register this tool under several client IDs. */
 export const keyOf = ({ issuer, clientId }: Pick<Platform, 'issuer' | 'clientId'>): string =>
   JSON.stringify([issuer, clientId]);
 
@@ -78,7 +78,7 @@ export const keyOf = ({ issuer, clientId }: Pick<Platform, 'issuer' | 'clientId'
 const CANVAS_LOGIN = /^https:\/\/[\w.-]+\.(?:canvaslms|instructure)\.com$/;
 const CANVAS_INSTITUTION = /^https:\/\/[\w.-]+\.instructure\.com$/;
 
-/** Whether a grade may go there: a launch names the address, and the server calls no host that is not registered. */
+/** Whether grades may be sent to a URL from a launch. The server contacts only registered hosts. */
 export function takesGradesAt(platform: Platform, address: string): boolean {
   const { login, token, keys, grades = [] } = platform;
   if (!isWebAddress(address)) return false;

@@ -7,12 +7,12 @@ import type { PlatformLine } from './platform-line.ts';
 import { keyOf, type Platform } from './platforms.ts';
 import { isLearner } from './roles.ts';
 
-/** Time to log on at the platform between the two steps of a launch. */
+/** The time allowed for signing in to the platform between login initiation and launch. */
 export const LOG_ON_MS = 10 * 60_000;
-/** By how many seconds the clocks of platform and server may differ. */
+/** The permitted clock skew between the platform and this server, in seconds. */
 const TOLERANCE_S = 60;
 
-/** Why a launch leads nowhere; the page has the words for each. */
+/** The reason that a launch was rejected. The client has a localized message for each code. */
 export type LaunchProblem =
   | 'old'
   | 'wrongBrowser'
@@ -25,7 +25,7 @@ export type LaunchProblem =
   | 'noLearner'
   | 'noLevel';
 
-/** A launch that is refused. What is to be done about it is for whoever runs the server. */
+/** A rejected launch. `remedy` tells the server administrator how to fix the problem. */
 export class NoLaunch extends Error {
   readonly problem: LaunchProblem;
   readonly remedy: string;
@@ -40,7 +40,7 @@ export class NoLaunch extends Error {
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
 const GRADES = 'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint';
 
-/** What is left out, or is no text, is as if it were not there. */
+/** An optional string. Values of any other type are treated as missing. */
 const text = z.catch(z.optional(z.string()), undefined);
 
 const launchSchema = z.object({
@@ -58,7 +58,7 @@ const launchSchema = z.object({
   grades: z.catch(z.object({ lineitem: text }), { lineitem: undefined }),
 });
 
-/** The claims of a launch by names of ours. */
+/** Adds short aliases for the namespaced LTI claims. */
 const namedClaims = (payload: JWTPayload) => ({
   ...payload,
   type: payload[`${CLAIM}message_type`],
@@ -70,7 +70,7 @@ const namedClaims = (payload: JWTPayload) => ({
   grades: payload[GRADES],
 });
 
-/** What a platform says of a learner who comes from it. What it does not say is empty. */
+/** A verified LTI launch. Values that the platform omitted are empty strings. */
 export interface Launch {
   readonly line: PlatformLine;
   readonly isLearner: boolean;
@@ -80,7 +80,7 @@ export interface Launch {
   readonly learner: string;
   readonly name: string;
   readonly level: string;
-  /** Where the grade belongs. */
+  /** The URL of the gradebook column. */
   readonly lineItem: string;
 }
 
@@ -101,7 +101,7 @@ export function unregisteredText(issuer: unknown, clientId: unknown): string {
   return `A launch with issuer ${quote(issuer)} and client ID ${quote(clientId)} was rejected. If this is your platform, correct "issuer" and "clientId" in lti.json.`;
 }
 
-/** What a token says before anybody has looked at its signature. */
+/** Decodes a token without verifying its signature. */
 function unproven(token: string): JWTPayload {
   try {
     return decodeJwt(token);
@@ -110,7 +110,7 @@ function unproven(token: string): JWTPayload {
   }
 }
 
-/** Which platform a launch says it is from. */
+/** Finds the registered platform that matches a token's issuer and audience. */
 function lineFor(lines: readonly PlatformLine[], { iss, aud = [] }: JWTPayload): PlatformLine {
   const ofIssuer = lines.filter(({ platform }) => platform.issuer === iss);
   if (ofIssuer.length === 0) throw new NoLaunch('unknownPlatform', unregisteredText(iss, aud));
@@ -131,7 +131,7 @@ function problemOf(error: unknown): LaunchProblem {
   return isOfToken ? 'malformed' : 'platformAway';
 }
 
-/** The claims of a token that the platform has signed for this tool. */
+/** Verifies that the platform signed the token for this tool, and returns its claims. */
 async function provenClaims({ platform, keys }: PlatformLine, token: string): Promise<JWTPayload> {
   try {
     const { payload } = await jwtVerify(token, keys, {
@@ -152,7 +152,10 @@ async function provenClaims({ platform, keys }: PlatformLine, token: string): Pr
   }
 }
 
-/** Believes a launch only when the platform has signed it for this tool, in answer to what was begun here. */
+/**
+ * Accepts a launch only if the platform signed it for this tool in response to a login that this server
+ * started.
+ */
 export async function readLaunch(
   lines: readonly PlatformLine[],
   secret: string,
@@ -173,7 +176,7 @@ export async function readLaunch(
   if (!platform.deployments.includes(deployment))
     throw new NoLaunch(
       'wrongDeployment',
-      `${platform.issuer} launches from the deployment ${JSON.stringify(deployment.slice(0, 200))}. If it is yours, add it to "deployments" in lti.json.`,
+      `${platform.issuer} sent a launch from the unregistered deployment ${JSON.stringify(deployment.slice(0, 200))}. If it is yours, add it to "deployments" in lti.json.`,
     );
   if (sub === '') throw new NoLaunch('noLearner');
   return {

@@ -1,23 +1,22 @@
 import type { Grade } from '../judge/run-verifier.ts';
 
-/** A result as a platform gets it: from 0 to 100. */
+/** A score to send to a platform, from 0 to 100 points. */
 export interface Score {
   readonly points: number;
   readonly progress: 'InProgress' | 'Completed';
 }
 
-/** The result as the store keeps it, so that equal ones are equal texts. */
+/** Serializes a score for storage. Equal scores produce equal strings. */
 const textOf = ({ points, progress }: Score): string => `${points} ${progress}`;
 
-/** Reads a result that the store has kept. */
 export function scoreOf(text: string): Score {
   const [points, progress] = text.split(' ');
   return { points: Number(points), progress: progress === 'Completed' ? progress : 'InProgress' };
 }
 
 /**
- * The result that counts from now on; empty while there is none. A run that has ended counts until the next one has, and
- * one that is not confirmed changes nothing.
+ * Returns the serialized score that now applies, or an empty string if there is none. A finished run's score
+ * remains until the next run finishes. An unverified run has no effect.
  */
 export function newestResult(before: string, grade: Grade | null): string {
   if (grade === null) return before;

@@ -8,10 +8,10 @@ import type { LtiStore } from './lti-store.ts';
 import { keyOf } from './platforms.ts';
 import { type Launch, NoLaunch } from './read-launch.ts';
 
-/** Room for the number of somebody who is called like another. */
+/** Characters reserved for the number that is appended to a duplicate name. */
 const SPARE = 5;
 
-/** A name as a class takes it; empty when nothing of it can be taken. */
+/** Trims and truncates a name. Returns an empty string if the result is not a valid name. */
 function nameFrom(given: string): string {
   const short = Array.from(given.trim())
     .slice(0, LONGEST_NAME - SPARE)
@@ -20,7 +20,7 @@ function nameFrom(given: string): string {
   return parsed.success ? parsed.data : '';
 }
 
-/** What the learner's browser needs to sit down. */
+/** The credentials with which the learner's browser opens the seat. */
 export interface TakenSeat {
   readonly pin: string;
   readonly token: string;
@@ -55,7 +55,7 @@ export async function takeSeat(
 ): Promise<TakenSeat> {
   const platform = keyOf(launch.line.platform);
   const seat = seatIdOf(room, launch);
-  // The same at each launch: the learner's other browsers keep theirs.
+  // The token is the same for every launch, so the learner's other browsers keep their access.
   const token = hashOfToken(`seat ${secret} ${seat}`);
   await addSeat(store, room, { id: seat, name: nameFrom(launch.name), tokenHash: hashOfToken(token) });
   const { learner, lineItem } = launch;
@@ -76,13 +76,16 @@ async function classOf(
   if (level === null)
     throw new NoLaunch(
       'noLevel',
-      `A link of ${platform.issuer} asks for the level ${JSON.stringify(levelId.slice(0, 80))}. Give it the custom parameter level=01-first-cluster, or another level.`,
+      `A link in ${platform.issuer} specifies the unknown level ${JSON.stringify(levelId.slice(0, 80))}. Set its custom parameter to a valid level ID, such as level=01-first-cluster.`,
     );
   const title = nameFrom(link.title ?? '') || nameFrom(level.texts['en']?.title ?? '') || levelId;
   return makeClass(store, id, level, { title, levelId, seeds: 'own', clock: 'own' });
 }
 
-/** Adds the seat unless it is there. Who has no name gets a number, and who is called like another gets one behind it. */
+/**
+ * Adds the seat if it does not exist. A missing name is replaced by a number, and a duplicate gets a numeric
+ * suffix.
+ */
 async function addSeat(
   store: ClassStore,
   { id: classId }: ClassRecord,

@@ -4,11 +4,11 @@ import type { ClassStore } from '../store/class-store.ts';
 
 const BITS = 2048;
 
-/** With what the server proves to platforms who it is. */
+/** The key pair with which the server authenticates to platforms. */
 export interface ToolKey {
   readonly id: string;
   readonly secret: KeyObject;
-  /** What everybody may see. */
+  /** The public key. */
   readonly open: JWK;
   /** The public key, for platforms that cannot download the keyset. */
   readonly pem: string;
@@ -20,7 +20,9 @@ const newKey = (): string =>
     format: 'pem',
   }) as string;
 
-/** The same key in each process and after a new start. */
+/**
+ * Loads or creates the key. It is stored in the database, so all servers share it and it survives restarts.
+ */
 export async function toolKey(store: ClassStore): Promise<ToolKey> {
   const secret = createPrivateKey(await store.fact('ltiKey', newKey));
   const jwk = createPublicKey(secret).export({ format: 'jwk' }) as JWK;

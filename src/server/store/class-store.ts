@@ -14,25 +14,25 @@ import { ResultStore } from './result-store.ts';
 import { type Database, insertsOf, type Row, type Statement, type Value } from './sql.ts';
 import { CLASS_TABLES, SEAT_TABLES } from './tables.ts';
 
-/** What a desk last said of itself. */
+/** The last state that a desk reported. */
 export type DeskState = Omit<LogMessage, 't' | 'from' | 'entries'> & {
   readonly simVersion: number;
   readonly seq: number;
-  /** Wall-clock ms of the last message and of the last one with a deed in it. */
+  /** The wall-clock times of the last message (`heard`) and the trainee's last action (`acted`). */
   readonly heard: number;
   readonly acted: number;
 };
 
-/** A piece of a desk's log on its way to the store. */
+/** A chunk of a desk's log that is waiting to be stored. */
 export interface Piece extends DeskState {
   readonly seat: string;
   readonly classId: string;
   readonly entries: readonly LogEntry[];
-  /** It begins a new attempt. */
+  /** Whether this chunk starts a new attempt. */
   readonly isAnew?: boolean;
 }
 
-/** A class and all of its data are deleted after this time; the centre says how long it keeps an exam. */
+/** A class and all its data are deleted after this time. Exam sessions have their own retention setting. */
 const KEPT_MS = 30 * 24 * 3_600_000;
 const keptUntil = ({ created, settings }: ClassRecord): number =>
   settings.exam?.keptUntil ?? created + KEPT_MS;
@@ -56,7 +56,7 @@ const orderOf = (row: Row): Order => ({
   given: Number(row['given']),
 });
 
-/** Classes, seats, orders and logs. Orders and entries are only ever added. */
+/** Stores classes, seats, instructor commands and logs. Commands and log entries are append-only. */
 export class ClassStore {
   readonly database: Database;
   readonly results: ResultStore;
@@ -71,7 +71,9 @@ export class ClassStore {
     return new ClassStore(database);
   }
 
-  /** A value that is made once and then stays, whichever process asks first. */
+  /**
+   * Returns a setting, creating it if necessary. If several servers try to create it, the first value wins.
+   */
   async fact(name: string, make: () => string): Promise<string> {
     await this.database.all('insert into facts values ($1, $2) on conflict (name) do nothing', name, make());
     const [row] = await this.database.all('select value from facts where name = $1', name);
@@ -88,7 +90,7 @@ export class ClassStore {
     return row === undefined ? null : text(row, 'body');
   }
 
-  /** False when there is a class with this id or PIN. */
+  /** Returns false if a class with this ID or PIN already exists. */
   async addClass({ id, pin, created, settings }: ClassRecord): Promise<boolean> {
     const rows = await this.database.all(
       'insert into classes (id, pin, created, settings, orders) values ($1, $2, $3, $4, 0) on conflict do nothing returning id',
@@ -122,7 +124,7 @@ export class ClassStore {
     );
   }
 
-  /** Levels that no class plays any more go too. */
+  /** Deletes expired classes, and any levels that are no longer used. */
   async removeOldClasses(now: number): Promise<void> {
     const old = (await this.classes()).filter((one) => keptUntil(one) < now);
     if (old.length === 0) return;
@@ -150,7 +152,7 @@ export class ClassStore {
     return (await this.seatBy('token', tokenHash))?.id === seat.id;
   }
 
-  /** Gives a seat another name; false when the class has somebody of that name. */
+  /** Returns false if another seat in the class already has this name. */
   async renameSeat({ id, classId }: Pick<Seat, 'id' | 'classId'>, name: string): Promise<boolean> {
     const rows = await this.database.all(
       `update seats set name = $3, called = $4 where id = $1
@@ -204,7 +206,7 @@ export class ClassStore {
     await this.database.all(`update seats set asks = null where ${column} = $1`, value);
   }
 
-  /** Seats of a class that somebody with another browser asks for. */
+  /** Returns the IDs of the seats that another browser has requested. */
   async askedFor(classId: string): Promise<ReadonlySet<string>> {
     const rows = await this.database.all(
       'select id from seats where class = $1 and asks is not null',
@@ -222,7 +224,7 @@ export class ClassStore {
     );
   }
 
-  /** Keeps an order and gives it its number; one that is known already keeps the number that it has. */
+  /** Stores an instructor command and returns its number. A duplicate returns the existing number. */
   async addOrder(classId: string, body: OrderBody, given: number): Promise<number> {
     const known = () =>
       this.database.all('select n from orders where class = $1 and id = $2', classId, body.id);
@@ -248,7 +250,7 @@ export class ClassStore {
     return rows.map(orderOf);
   }
 
-  /** Keeps pieces of many desks at once: one write to the disk for all. */
+  /** Stores log chunks from many desks in one transaction. */
   async addPieces(pieces: readonly Piece[]): Promise<void> {
     const newest = new Map(pieces.map((piece) => [piece.seat, piece]));
     const chunks = new Map(
@@ -321,7 +323,9 @@ export class ClassStore {
     return { simVersion, earlier, now, hash, entries: entries.filter((entry) => entry.seq <= seq) };
   }
 
-  /** How the attempts of a seat were left, from one on and before another. */
+  /**
+   * Returns the final states of a seat's attempts, starting at attempt `from` and excluding attempt `before`.
+   */
   async pastStates(seat: string, from: number, before: number): Promise<readonly DeskState[]> {
     const rows = await this.database.all(
       'select body from past_states where seat = $1 and next > $2 and next <= $3 order by next',
@@ -332,7 +336,7 @@ export class ClassStore {
     return rows.map((row) => parsed<DeskState>(row));
   }
 
-  /** What the desks of a class have last said, by seat. */
+  /** Returns the latest state of each desk in a class, by seat ID. */
   async states(classId: string): Promise<ReadonlyMap<string, DeskState>> {
     const rows = await this.database.all('select seat, body from states where class = $1', classId);
     return new Map(rows.map((row) => [text(row, 'seat'), parsed<DeskState>(row)]));

@@ -5,7 +5,7 @@ import { openSqlite } from './sqlite.ts';
 import { connectSqlite } from './sqlite-driver.ts';
 import { StorageError } from './storage-error.ts';
 
-/** The database holds the signing keys and the trainees' names. */
+/** Permissions are restricted because the database holds the signing keys and the trainees' names. */
 export const OWNER_ONLY = { file: 0o600, folder: 0o700 };
 
 /**

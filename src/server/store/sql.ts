@@ -1,16 +1,15 @@
 import type { Kysely } from 'kysely';
 
-/** A value in a table. */
 export type Value = string | number | null;
 export type Row = Readonly<Record<string, Value>>;
 
-/** A statement with its values at `$1`, `$2` … */
+/** A SQL statement and the values for its placeholders (`$1`, `$2` and so on). */
 export interface Statement {
   readonly text: string;
   readonly values: readonly Value[];
 }
 
-/** The few things that are asked of a database, so that a laptop and a large centre keep classes by the same statements. */
+/** A minimal interface that lets the same SQL run on SQLite and PostgreSQL. */
 export interface Database {
   /** For migrations and restores. SQLite has a single connection, so do not use this while serving requests. */
   readonly kysely: Kysely<Record<string, Row>>;
@@ -20,19 +19,21 @@ export interface Database {
   /** Streams the rows of these tables as of one point in time, while other processes keep writing. */
   snapshot(tables: readonly string[]): AsyncIterable<readonly [table: string, row: Row]>;
   all(text: string, ...values: readonly Value[]): Promise<readonly Row[]>;
-  /** All of them or none. */
+  /** Runs the statements atomically. */
   together(statements: readonly Statement[]): Promise<void>;
-  /** Tells every process that uses this database, this one too. */
+  /** Notifies every process that uses this database, including this one. */
   tell(news: string): Promise<void>;
-  /** Also receives `disconnected` and `reconnected`. Notifications sent between the two are lost. */
+  /**
+   * The listener also receives `disconnected` and `reconnected`. Notifications sent between the two are lost.
+   */
   onNews(listener: (news: string) => void): void;
   close(): Promise<void>;
 }
 
-/** Most rows of one statement: databases limit the number of values. */
+/** Databases limit the number of parameters in a statement. */
 const ROWS = 500;
 
-/** Statements that put rows into a table; `rest` says what becomes of rows that are there already. */
+/** Builds batched INSERT statements. `onConflict` is the clause that handles existing rows. */
 export function insertsOf(
   table: string,
   columns: readonly string[],
