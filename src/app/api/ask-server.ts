@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '#kernel';
 
-/** Why the class server did not do it. `noServer`: nobody answers there, or something else does. */
+/** A failed request. The code `noServer` means that the server is unreachable or is not a class server. */
 export interface Refused {
   readonly code: string;
   readonly detail: string | number;
@@ -14,7 +14,7 @@ interface RequestOptions {
 
 const DEFAULT_TIMEOUT_MS = 60_000;
 
-/** Asks the class server that served this page. */
+/** Sends a request to the class server that served this page. */
 export async function askServer<T>(
   method: 'GET' | 'POST' | 'DELETE',
   path: string,

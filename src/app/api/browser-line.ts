@@ -1,6 +1,6 @@
 import type { LineHost, Wire } from '#classroom';
 
-/** The browser's own line to the server that served this page. */
+/** Uses the browser's WebSocket and timers to connect to the server that served this page. */
 export const browserLine: LineHost = {
   open({ opened, heard, closed }): Wire {
     const url = new URL('./class/line', document.baseURI);

@@ -27,7 +27,7 @@ const codes = [
   'reviewHeld',
 ] as const;
 
-/** Why the class server did not do it, in words. */
+/** Returns the localized message for an API error. */
 export function errorText({ code, detail }: Refused, t: TFunction<'class'>): string {
   const known = codes.find((one) => one === code);
   return t(`error.${known ?? 'failed'}`, { detail });

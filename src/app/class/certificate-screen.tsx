@@ -8,7 +8,7 @@ import { errorText } from '../api/error-text.ts';
 import { navigate } from '../routes/use-route.ts';
 import './class.css';
 
-/** Tells everybody who has a certificate in his hands whether this server has issued it, and whether it still holds. */
+/** A public page for checking whether this server issued a certificate and whether it is still valid. */
 export function CertificateScreen({ code }: { readonly code: string | null }) {
   const { t } = useTranslation('class');
   const [found, setFound] = useState<Result<CertificateAnswer, Refused> | null>(null);

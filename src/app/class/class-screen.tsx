@@ -14,7 +14,7 @@ import { launchPage } from './launch.tsx';
 import { forget, openSeat, type SeatEntry } from './open-seat.ts';
 import './class.css';
 
-/** Exams and their texts are fetched by those who take one. */
+/** Loaded on demand, so that only candidates download the exam code and texts. */
 const HeldScreen = lazyView(async () => {
   const [{ HeldScreen: screen }] = await Promise.all([
     import('../hosted-exam/held-screen.tsx'),
@@ -23,27 +23,27 @@ const HeldScreen = lazyView(async () => {
   return screen;
 });
 
-/** How often a browser without a seat asks again, in ms. */
+/** How often to retry while waiting for a seat or for the server. */
 const ASK_AGAIN_MS = 2000;
 
 interface ClassScreenProps {
   readonly pin: string | null;
-  /** What belongs to an exam that the class takes. */
+  /** The subroute within an exam session. */
   readonly path: readonly string[];
 }
 
-/** A class as its trainees see it. Learning platforms end a launch here, at a seat with its token or at the reason why not. */
+/** The trainee's view of a class. LTI launches also redirect here, with a seat token or an error code. */
 export function ClassScreen({ pin, path }: ClassScreenProps) {
   return launchPage(pin) ?? <Place pin={pin} path={path} />;
 }
 
-/** A trainee's way into a class, and his place in it. */
+/** Shows the join form, a waiting page or the trainee's seat. */
 function Place({ pin, path }: ClassScreenProps) {
   const services = useServices();
   const [attempt, setAttempt] = useState(0);
   const [entry, setEntry] = useState<SeatEntry | null>(null);
   const enterAgain = useCallback(() => setAttempt((count) => count + 1), []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each attempt enters anew
+  // biome-ignore lint/correctness/useExhaustiveDependencies: changing `attempt` reopens the seat
   useEffect(() => {
     if (pin === null) return setEntry({ kind: 'join' });
     let isWanted = true;

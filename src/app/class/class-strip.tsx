@@ -5,10 +5,13 @@ import { useStore } from '../store/external-store.ts';
 import type { OpenSeat } from './open-seat.ts';
 import { OwnName } from './own-name.tsx';
 
-/** What waits for longer than this is worth a word. */
+/** A sync delay is shown only if it lasts longer than this. */
 const LATE_MS = 3000;
 
-/** The class beside the room: whether the trainer has it all, a hand to raise, and what he says. It never stands in the way of play. */
+/**
+ * The class side panel, with the sync status, the raise-hand button and instructor messages. It never blocks
+ * the game.
+ */
 export function ClassStrip({ open }: { readonly open: OpenSeat }) {
   const { t } = useTranslation('class');
   const line = useStore(open.line);
@@ -39,7 +42,7 @@ export function ClassStrip({ open }: { readonly open: OpenSeat }) {
   );
 }
 
-/** The trainer's question for the keyboard, and the way to take it back. */
+/** Lets the trainee grant, deny or revoke the instructor's control of the desk. */
 function Lending({ open }: { readonly open: OpenSeat }) {
   const { t } = useTranslation('class');
   const isWanted = useStore(open.dealings.isWanted);
@@ -78,7 +81,7 @@ function Lending({ open }: { readonly open: OpenSeat }) {
   );
 }
 
-/** The newest words of the trainer over the room, until they are closed; they are read out as well. */
+/** Shows the instructor's latest message until it is dismissed, and announces it to screen readers. */
 function Said({ open }: { readonly open: OpenSeat }) {
   const { t } = useTranslation('class');
   const said = useStore(open.dealings.said);

@@ -2,25 +2,30 @@ import { type Desk, type Order, withdrawnIn } from '#classroom';
 import type { Session } from '#session';
 import { createStore, type Followed } from '../store/external-store.ts';
 
-/** What passes between trainee and trainer besides the run. */
+/** The messages, raised hand and control requests that a trainee and the instructor exchange. */
 export interface Dealings {
-  /** What the trainer has said, the newest last; what he planned is said at its minute. */
+  /** The instructor's messages, oldest first. A scheduled message appears when it is due. */
   readonly said: Followed<readonly Order[]>;
   readonly isHandRaised: Followed<boolean>;
-  /** The trainer asks for the keyboard; whether he has it. */
+  /**
+   * Whether the instructor has requested control of the desk (`isWanted`) or has been granted it (`isLent`).
+   */
   readonly isWanted: Followed<boolean>;
   readonly isLent: Followed<boolean>;
   raiseHand(isRaised: boolean): void;
   lend(isLent: boolean): void;
 }
 
-/** What is said in these orders and was not taken back. */
+/** Returns the message commands that have not been canceled. */
 function saidIn(orders: readonly Order[]): readonly Order[] {
   const withdrawn = withdrawnIn(orders);
   return orders.filter(({ n, say }) => say !== undefined && !withdrawn.has(n));
 }
 
-/** Begins with the orders that are known; `take` is for those that come. `onChange` is told what the server has to know. */
+/**
+ * Creates a channel from the commands received so far. Pass later commands to `take`. `onChange` receives the
+ * state to report to the server.
+ */
 export function deal(
   session: Pick<Session, 'frame' | 'subscribe'>,
   known: readonly Order[],

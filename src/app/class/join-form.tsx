@@ -6,7 +6,7 @@ import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { join } from './join-class.ts';
 
-/** Asks for the number of a class and a name in it; of an exam perhaps for its password. */
+/** Prompts for a PIN and a name, and for a password if the exam session requires one. */
 export function JoinForm({ pin, onJoined }: { readonly pin: string | null; readonly onJoined: () => void }) {
   const { t } = useTranslation('class');
   const services = useServices();
@@ -23,7 +23,9 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
     setAsking(true);
     const password = form.get('password');
     const answer = await join(
-      ...([services, wanted, String(form.get('name') ?? '')] as const),
+      services,
+      wanted,
+      String(form.get('name') ?? ''),
       ...(password === null ? [] : [String(password)]),
     );
     setAsking(false);
@@ -91,7 +93,7 @@ function NameField({ field }: { readonly field: RefObject<HTMLInputElement | nul
   );
 }
 
-/** Comes up when an exam turns out to have a password. */
+/** Shown when the server reports that the exam session requires a password. */
 function PasswordField() {
   const { t } = useTranslation('class');
   const id = useId();

@@ -3,30 +3,31 @@ import type { Keeper } from '../store/keeper.ts';
 import { isRecord } from '../store/parse.ts';
 import type { RunRecord } from '../store/runs.ts';
 
-/** A seat as this browser keeps it. Run and orders are written together: neither is ever ahead of the other. */
+/**
+ * A seat as stored in the browser. The run and the instructor commands are written together so that they stay
+ * consistent.
+ */
 export interface KeptSeat extends DeskMemory {
   readonly version: 1;
   readonly token: string;
-  /** Null while the trainer has not let this browser in. */
+  /** Null until this browser has been admitted to the seat. */
   readonly seat: Seat | null;
-  /** Null before anything was done. */
+  /** Null until the run is first saved. */
   readonly run: RunRecord | null;
 }
 
 const keyOf = (pin: string): string => `seat:${pin}`;
 
-/** The seat that this browser has in the class of a PIN. */
+/** Returns this browser's seat in the class with the given PIN, or null if it has none. */
 export async function readSeat(keeper: Keeper, pin: string): Promise<KeptSeat | null> {
   const found = await keeper.read(keyOf(pin));
   return isRecord(found) && found['version'] === 1 ? (found as unknown as KeptSeat) : null;
 }
 
-/** Keeps the seat in place of what was kept before. */
 export async function writeSeat(keeper: Keeper, pin: string, seat: KeptSeat): Promise<void> {
   await keeper.write(keyOf(pin), seat);
 }
 
-/** Forgets a seat that the class no longer has. */
 export async function forgetSeat(keeper: Keeper, pin: string): Promise<void> {
   await keeper.remove(keyOf(pin));
 }

@@ -30,7 +30,7 @@ export function launchPage(pin: string | null): ReactNode {
   return pin !== null && token !== null ? <Arrival pin={pin} token={token} /> : null;
 }
 
-/** The way in from a learning platform: the token goes into the browser's store and out of the address, which people copy. */
+/** Stores the seat token from an LTI launch and removes it from the URL, which users might copy and share. */
 function Arrival({ pin, token }: { readonly pin: string; readonly token: string }) {
   const services = useServices();
   useEffect(() => {
@@ -39,7 +39,7 @@ function Arrival({ pin, token }: { readonly pin: string; readonly token: string 
   return <Loading />;
 }
 
-/** Says why a learning platform's launch leads nowhere, and who can do something about it. */
+/** Explains why an LTI launch failed and who can fix it. */
 function NoLaunch({ problem }: { readonly problem: string }) {
   const { t } = useTranslation('lms');
   const known = problems.find((one) => one === problem) ?? 'malformed';
@@ -60,7 +60,10 @@ function NoLaunch({ problem }: { readonly problem: string }) {
 
 const gradeProblems = ['noColumn', 'gradeHost', 'noToken'] as const;
 
-/** The page for a teacher who opens an LTI link. It grants no access: the instructor console has its own sign-in. */
+/**
+ * The page for an instructor who opens an LTI link. It grants no access, because the instructor dashboard has
+ * its own sign-in.
+ */
 function InstructorLaunch({ query }: { readonly query: URLSearchParams }) {
   const { t } = useTranslation('lms');
   const level = levelIndex.find(({ id }) => id === query.get('level'));

@@ -3,12 +3,15 @@ import { ms } from '#kernel';
 import { createPacer, type Pace, type Pacer, type PacerHost } from '#session';
 import { createStore, type Followed } from '../store/external-store.ts';
 
-/** How often a desk looks at the clock of the class, in ms. */
+/** How often the desk checks the class clock. */
 const LOOK_EVERY_MS = 200;
-/** Simulated time that a latecomer catches up at one look: the page stays alive meanwhile. */
+/**
+ * The most simulated time to advance per tick when a late joiner catches up. The limit keeps the page
+ * responsive.
+ */
 const CATCH_UP_MS = 20 * 60_000;
 
-/** A pacer that a trainer can lead: he stops everybody, or lets one clock pass for all. */
+/** A pacer that lets the instructor pause all trainees or run them on a shared clock. */
 export class LedPacer implements Pacer {
   readonly isLed: Followed<boolean>;
   private readonly led = createStore(false);
@@ -62,7 +65,7 @@ export class LedPacer implements Pacer {
     this.listeners.clear();
   }
 
-  /** A class with one clock goes on while a page is hidden: its time is everybody's. */
+  /** Syncs with the class clock. A shared clock keeps running while the page is hidden. */
   private follow(): void {
     const { pace, at } = this.desk.classTime();
     const isHeld = pace === 'paused';

@@ -25,34 +25,33 @@ import { cancelSeatRequest, checkSeatRequest } from './join-class.ts';
 import { FRESH, forgetSeat, type KeptSeat, readSeat, storeToken, writeSeat } from './kept-seat.ts';
 import { LedPacer } from './led-pacer.ts';
 
-/** What the server has of a seat. */
+/** The server's copy of a seat and its run. */
 interface SeatAnswer extends RecordedRun {
   readonly seat: Seat;
   readonly level: CompiledLevel;
   readonly kept: { readonly attempt: number; readonly seq: number };
 }
 
-/** A seat that is taken: the game in it and the line to the trainer. */
+/** The seat that a trainee is using, with its game and its connection to the class server. */
 export interface OpenSeat {
   readonly seat: Seat;
   readonly game: Game;
   readonly line: Followed<LineState>;
   readonly dealings: Dealings;
-  /** Gives a seat without a name the one that its trainee has chosen. */
+  /** Replaces a placeholder name with the trainee's chosen name. */
   rename(name: string): Promise<Result<unknown, Refused>>;
-  /** Begins the same level anew. */
+  /** Restarts the level as a new attempt. */
   restart(): Promise<void>;
   close(): void;
 }
 
-/** What comes of going to a class. */
 export type SeatEntry =
-  /** The class takes an exam. */
+  /** The PIN belongs to an exam session. */
   | { readonly kind: 'exam'; readonly token: string }
   | { readonly kind: 'seat'; readonly open: OpenSeat }
-  /** There is no seat yet. */
+  /** This browser has not joined the class yet. */
   | { readonly kind: 'join' }
-  /** The name is taken, and the trainer has not let this browser in yet. */
+  /** The name is in use, and the instructor has not yet approved this browser's request for the seat. */
   | { readonly kind: 'waits' }
   | { readonly kind: 'denied' }
   | { readonly kind: 'noServer' }
@@ -64,13 +63,16 @@ interface Found {
   readonly run: KeptSeat['run'];
 }
 
-/** The run as this browser has it, or as the server has it when that is further: another browser may have been here. */
+/**
+ * Restores the local run, or the server's copy if it is further along because the trainee used another
+ * browser.
+ */
 async function furthest(kept: KeptSeat, answer: SeatAnswer | null): Promise<Found | null> {
   const opened = kept.run === null ? null : await openAnySave(kept.run.save, () => answer?.level ?? null);
   const own = opened?.ok === true ? opened.value : null;
   if (answer === null) return own === null ? null : { session: own, memory: kept, run: kept.run };
   const { seat, level, entries } = answer;
-  // The run that the server has was left here for a new one.
+  // The trainee restarted in this browser, so the server's run is out of date.
   if (own === null && kept.restarts >= answer.kept.attempt)
     return { session: createSession({ level, seed: seat.seed }), memory: kept, run: null };
   const attempt = own === null ? 0 : attemptOf(kept, own);
@@ -90,13 +92,15 @@ async function furthest(kept: KeptSeat, answer: SeatAnswer | null): Promise<Foun
       };
 }
 
-/** Takes the seat that this browser has in a class. Without a line to the server it plays on from what is kept here. */
+/**
+ * Opens this browser's seat in a class. If the server cannot be reached, the game resumes from local data.
+ */
 export async function openSeat(
   services: Services,
   pin: string,
   onOver: (why: WhyOver) => void,
 ): Promise<SeatEntry> {
-  // What is still open writes down its newest deeds first: it may be this very seat.
+  // Save any open game first, because it may belong to this seat.
   await leaveGame();
   const request = await checkSeatRequest(services.keeper, pin);
   if (request !== null) return { kind: request };
@@ -104,7 +108,9 @@ export async function openSeat(
   if (kept === null) return { kind: 'join' };
   const { token } = kept;
   const answer = await askServer<SeatAnswer | { readonly waits: true } | { readonly isExam: true }>(
-    ...(['GET', 'seat', { token }] as const),
+    'GET',
+    'seat',
+    { token },
   );
   if (!answer.ok && answer.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
   const known = answer.ok ? answer.value : null;
@@ -173,7 +179,7 @@ async function sitDown(
   };
 }
 
-/** What was reached in a class is the trainee's own as well, and stays when the class is gone. */
+/** Also saves a finished class run as a personal run, so that it remains after the class is deleted. */
 function takenHome({ keeper, ownLevels }: Services, keep: (run: RunRecord) => Promise<void>) {
   let isHome = false;
   return async (run: RunRecord) => {
@@ -186,7 +192,10 @@ function takenHome({ keeper, ownLevels }: Services, keep: (run: RunRecord) => Pr
   };
 }
 
-/** Sends each deed and the end at once, and counts the hints. */
+/**
+ * Syncs immediately after each command and at the end of the run, and keeps the hint count current. Returns a
+ * function that unsubscribes.
+ */
 function tellOfDeeds({ session, director }: Game, desk: Desk, line: DeskLine): () => void {
   const countHints = () => {
     desk.hints = Object.values(director.shown()).reduce((sum, stages) => sum + stages, 0);
@@ -206,7 +215,7 @@ function tellOfDeeds({ session, director }: Game, desk: Desk, line: DeskLine): (
   };
 }
 
-/** Takes over a seat that a learning platform has launched; what was played in it here before stays. */
+/** Stores the seat token from an LTI launch. Earlier local progress in that seat is preserved. */
 export async function takeLaunched({ keeper }: Services, pin: string, token: string): Promise<void> {
   await storeToken(keeper, pin, token);
 }

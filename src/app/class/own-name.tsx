@@ -5,7 +5,7 @@ import type { Refused } from '../api/ask-server.ts';
 import { errorText } from '../api/error-text.ts';
 import type { OpenSeat } from './open-seat.ts';
 
-/** Who the trainee is in the class. Who came without a name may choose one. */
+/** Shows the trainee's name, and lets them choose one if they joined without it. */
 export function OwnName({ open }: { readonly open: OpenSeat }) {
   const { t } = useTranslation('class');
   const [name, setName] = useState(open.seat.name);
@@ -39,7 +39,7 @@ function NameForm(props: { readonly rename: OpenSeat['rename']; readonly onNamed
   return (
     <form className="class-form" onSubmit={(event) => void submit(event)}>
       <label htmlFor={id}>{t('join.name')}</label>
-      {/* biome-ignore lint/a11y/noAutofocus: whoever asked for the field wants to type */}
+      {/* biome-ignore lint/a11y/noAutofocus: the user has just opened this field */}
       <input id={id} name="name" autoComplete="nickname" required maxLength={40} autoFocus />
       {problem !== null && (
         <p className="app-notice" data-kind="error" role="alert">

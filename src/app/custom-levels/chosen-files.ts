@@ -1,18 +1,21 @@
-/** A file that was chosen or dropped, with its path in the folder. */
+/** A selected or dropped file and its relative path. */
 export interface ChosenFile {
   readonly path: string;
   readonly file: File;
 }
 
-/** More than that lies only in folders that nobody meant to choose. */
+/** A folder with more entries than this was probably selected by mistake. */
 const MOST_ENTRIES = 5_000;
 
-/** The files of an `<input>`: of a folder it gives all, with their paths. */
+/** Returns the files of an `<input>`, with relative paths if a folder was selected. */
 export function chosenIn(input: HTMLInputElement): readonly ChosenFile[] {
   return [...(input.files ?? [])].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
 }
 
-/** The files that were dropped, those in folders too. What was dropped can only be asked for at once. */
+/**
+ * Returns the dropped files, including those in folders. Call it during the drop event, while `transfer` is
+ * readable.
+ */
 export async function droppedIn(transfer: DataTransfer): Promise<readonly ChosenFile[]> {
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   const found: ChosenFile[] = [];
@@ -34,7 +37,7 @@ const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => 
 const fileOf = (entry: FileSystemFileEntry): Promise<File> =>
   new Promise((resolve, reject) => entry.file(resolve, reject));
 
-/** Browsers hand out a folder in parts; the last one is empty. */
+/** `readEntries` returns a folder's entries in batches, ending with an empty batch. */
 async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];

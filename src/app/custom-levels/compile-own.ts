@@ -5,13 +5,13 @@ import type { CourseFacts, LevelError, ProvableLevel } from '#levels';
 import type { OwnLevel } from '../store/own-levels.ts';
 import type { LevelTexts } from './level-store.ts';
 
-/** The files of an own level, and what has become of them. */
+/** A custom level's parsed files and the result of compiling them. */
 export interface CheckedLevel {
   readonly parsed: ParsedLevel;
   readonly compiled: Result<ProvableLevel, readonly LevelError[]>;
 }
 
-/** Checks the level in a folder of files. Presets of the product are there for all. */
+/** Parses and compiles the level in `folder`. The built-in presets are always available to it. */
 export async function checkLevel(
   files: ReadonlyMap<string, Uint8Array>,
   folder: string,
@@ -19,23 +19,23 @@ export async function checkLevel(
   return compiledOf(parseLevelFiles(levelFilesIn(new Map([...(await presetFiles()), ...files]), folder)));
 }
 
-/** The same for files that are parsed already. */
+/** Compiles a level whose files have already been parsed. */
 export const compiledOf = (parsed: ParsedLevel): CheckedLevel => ({
   parsed,
   compiled: compileParsedLevel(parsed),
 });
 
-/** The presets that come with the product. */
+/** Loads the built-in presets. */
 export const presetFiles = async (): Promise<ReadonlyMap<string, Uint8Array>> =>
   bytesOf(await loadLevelFiles('presets'), 'presets/');
 
-/** Texts as the files from which they came. */
+/** Encodes file contents as UTF-8, adding `prefix` to each name. */
 export function bytesOf(texts: LevelTexts, under = ''): ReadonlyMap<string, Uint8Array> {
   const encoder = new TextEncoder();
   return new Map(Object.entries(texts).map(([name, text]) => [under + name, encoder.encode(text)]));
 }
 
-/** What the course map says of a level, as far as its files can be read. */
+/** Builds a level's course map entry from whichever of its files could be parsed. */
 export function ownLevelOf({ parsed, compiled }: CheckedLevel): OwnLevel {
   const texts = Object.entries(parsed.sources.text).map(([language, text]) => {
     const { title, summary } = (text ?? {}) as { readonly title?: unknown; readonly summary?: unknown };

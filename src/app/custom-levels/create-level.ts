@@ -5,10 +5,10 @@ import { isOwnId, ownIdOf, writtenIdOf } from '../store/own-levels.ts';
 import { bytesOf, checkLevel, ownLevelOf } from './compile-own.ts';
 import { type LevelTexts, readOwnLevel, writeOwnLevel } from './level-store.ts';
 
-/** The course has the numbers below. */
+/** Lower numbers are reserved for built-in levels. */
 const FIRST_NUMBER = 30;
 
-/** Begins a level: from nothing, or as a copy of any other. Gives its id. */
+/** Creates a blank custom level, or a copy of the level `from`. Returns the new ID. */
 export async function createLevel(services: Services, from: string | null): Promise<string> {
   const taken = Object.keys(services.ownLevels.get()).map((id) => writtenIdOf(id).slice(0, 2));
   let number = FIRST_NUMBER;

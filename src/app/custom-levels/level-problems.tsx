@@ -1,10 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { LevelProblem } from './take-levels.ts';
 
-/** More of them at once help nobody. */
 const MOST_SHOWN = 20;
 
-/** What is wrong with the files of a level, as the command line says it: place, message, remedy. */
+/** Lists the errors in a level's files with their locations and remedies, as the command line does. */
 export function LevelProblems(props: { readonly title: string; readonly problems: readonly LevelProblem[] }) {
   const { t } = useTranslation('app');
   const left = props.problems.length - MOST_SHOWN;

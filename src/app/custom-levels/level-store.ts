@@ -4,14 +4,14 @@ import { type OwnLevel, workshopIdOf } from '../store/own-levels.ts';
 import { isRecord } from '../store/parse.ts';
 import { forgetRuns } from '../store/runs.ts';
 
-/** The texts of a level's files by name: `level.yaml`, `text.en.yaml`, `presets/<name>.yaml`. */
+/** File contents by name, such as `level.yaml`, `text.en.yaml` and `presets/<name>.yaml`. */
 export type LevelTexts = Readonly<Record<string, string>>;
 
 const LEVEL = 'level:';
 
 const workshops = ['build', 'start', 'solve'] as const;
 
-/** The files of an own level, and as they were before each change in the editor; null when there is none. */
+/** Returns a custom level's files and undo history (`before`), or null if the level does not exist. */
 export async function readKeptLevel(
   keeper: Keeper,
   levelId: string,
@@ -22,12 +22,12 @@ export async function readKeptLevel(
   return { files: files as LevelTexts, before: Array.isArray(before) ? (before as LevelTexts[]) : [] };
 }
 
-/** The files of an own level; null when there is none. */
+/** Returns null if the level does not exist. */
 export async function readOwnLevel(keeper: Keeper, levelId: string): Promise<LevelTexts | null> {
   return (await readKeptLevel(keeper, levelId))?.files ?? null;
 }
 
-/** Keeps the files of a level alone; what the course map says of it is another matter. */
+/** Saves a level's files and undo history without updating its course map entry. */
 export async function keepLevelFiles(
   keeper: Keeper,
   levelId: string,
@@ -37,13 +37,16 @@ export async function keepLevelFiles(
   await keeper.write(LEVEL + levelId, { version: 1, files, before });
 }
 
-/** The files of all own levels. */
+/** Returns the files of every custom level. */
 export async function readOwnLevels({ keeper, ownLevels }: Services): Promise<readonly LevelTexts[]> {
   const levels = await Promise.all(Object.keys(ownLevels.get()).map((id) => readOwnLevel(keeper, id)));
   return levels.filter((level) => level !== null);
 }
 
-/** Keeps a level in place of the one with its id. Its runs stay: each has in it what it was begun with. */
+/**
+ * Creates or replaces a custom level. Existing runs are unaffected, because each contains its own copy of the
+ * level.
+ */
 export async function writeOwnLevel(
   { keeper, ownLevels }: Services,
   levelId: string,

@@ -3,7 +3,7 @@ import type { CompiledLevel } from '#levels';
 import type { Keeper } from '../store/keeper.ts';
 import { isOwnId, workshopOf } from '../store/own-levels.ts';
 
-/** Fetches a built-in level, or makes an own one of its files; what that takes is fetched for it alone. */
+/** Fetches a built-in level or compiles a custom one. The compiler is loaded only for custom levels. */
 export async function loadAnyLevel(keeper: Keeper, levelId: string): Promise<CompiledLevel> {
   if (!isOwnId(levelId)) return loadLevel(levelId);
   const { loadOwnLevel, loadWorkshop } = await import('./load-own-level.ts');

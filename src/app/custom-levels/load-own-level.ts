@@ -6,7 +6,10 @@ import { levelOfWorkshop } from '../store/own-levels.ts';
 import { bytesOf, checkLevel } from './compile-own.ts';
 import { readOwnLevel } from './level-store.ts';
 
-/** The room of an own level in which the editor prepares it. */
+/**
+ * Compiles a custom level for an authoring mode, in which the author records its hardware, setup steps or
+ * solution.
+ */
 export async function loadWorkshop(
   keeper: Keeper,
   workshopId: string,
@@ -19,10 +22,10 @@ export async function loadWorkshop(
   const level = openWorkshop(workshop, parsed, workshopText(workshop));
   if (level.ok) return { ...level.value, id: workshopId };
   const [{ file, line, code } = { file: '', line: 0, code: '' }] = level.error;
-  throw new Error(`The room cannot be opened: ${file}:${line}: ${code}`);
+  throw new Error(`The rack room cannot be opened: ${file}:${line}: ${code}`);
 }
 
-/** What the trainee's places for texts say in such a room. */
+/** Returns the title, briefing and hints that are shown in an authoring mode. */
 export function workshopText(workshop: Workshop): LevelText {
   const hints = [t('editor:workshop.hint1'), t('editor:workshop.hint2'), t('editor:workshop.hint3')];
   const title = t(`editor:workshop.${workshop}.title`);
@@ -36,7 +39,7 @@ export function workshopText(workshop: Workshop): LevelText {
   };
 }
 
-/** An own level, ready to be played and proved. */
+/** Loads and compiles a custom level so that it can be played or validated. */
 export async function loadOwnLevel(keeper: Keeper, levelId: string): Promise<ProvableLevel> {
   const files = await readOwnLevel(keeper, levelId);
   if (files === null) throw new Error(`There is no level ${JSON.stringify(levelId)}`);

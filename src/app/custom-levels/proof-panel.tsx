@@ -7,7 +7,10 @@ import { loadOwnLevel } from './load-own-level.ts';
 import { useProof } from './use-proof.ts';
 import './proof-panel.css';
 
-/** Proves an own level while it is shown, and says what was found in the words of the command line. */
+/**
+ * Validates a custom level while mounted, and reports the findings with the same messages as the command
+ * line.
+ */
 export function ProofPanel(props: { readonly levelId: string; readonly onClose: () => void }) {
   const { t } = useTranslation('app');
   const { keeper } = useServices();
@@ -49,7 +52,7 @@ function Found({ proof: { faults, remarks } }: { readonly proof: Proof }) {
   );
 }
 
-/** The same on many seeds would bury what else there is. */
+/** Lists each finding once, so that one that occurs on many seeds does not hide the others. */
 function Findings({ list }: { readonly list: readonly Finding[] }) {
   const first = new Map<string, Finding>();
   for (const finding of list) {

@@ -1,14 +1,14 @@
 import { type Proof, type ProofProgress, proving, usualProof } from '#authoring';
 import type { ProvableLevel } from '#levels';
 
-/** What the worker tells: how far it is, then what it has found. */
+/** The worker sends progress updates, followed by the result. */
 export type ProofMessage =
   | { readonly kind: 'progress'; readonly progress: ProofProgress }
   | { readonly kind: 'proof'; readonly proof: Proof };
 
 const tell = (message: ProofMessage): void => self.postMessage(message);
 
-/** Gets a level and plays it as `sim levels` does, beside the page. Whoever wants no answer any more ends it. */
+/** Validates a level off the main thread, as `sim levels` does. To cancel, terminate the worker. */
 self.addEventListener('message', ({ data }: MessageEvent<ProvableLevel>) => {
   const runs = proving(data, usualProof);
   let step = runs.next();

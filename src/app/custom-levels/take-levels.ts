@@ -10,33 +10,33 @@ import type { ChosenFile } from './chosen-files.ts';
 import { bytesOf, checkLevel, ownLevelOf } from './compile-own.ts';
 import { type LevelTexts, writeOwnLevel } from './level-store.ts';
 
-/** Something that is wrong with a level, in words. */
+/** A localized level error. */
 export interface LevelProblem {
   /** File, line and column. */
   readonly place: string;
-  /** The key in the file. */
+  /** The YAML key path within the file. */
   readonly path: string;
   readonly message: string;
   readonly remedy: string;
 }
 
-/** A level that passed every check and is not kept yet. */
+/** An imported level that passed all checks but has not been saved yet. */
 export interface CheckedImport {
   readonly levelId: string;
   readonly files: LevelTexts;
   readonly level: OwnLevel;
 }
 
-/** What lies in chosen files: sound levels, and what is wrong with the others. */
+/** The valid levels in the selected files, and the errors in the invalid ones. */
 export interface LevelImport {
   readonly levels: readonly CheckedImport[];
   readonly problems: readonly LevelProblem[];
 }
 
-/** A save names its level, and has room for eighty letters. */
+/** The full level ID must fit within the 80 characters that a save allows. */
 const LONGEST_ID = 60;
 
-/** Reads and checks the levels in a folder or a zip. Nothing is kept. */
+/** Reads and checks the levels in a folder or ZIP file without saving them. */
 export async function readLevels(chosen: readonly ChosenFile[]): Promise<LevelImport> {
   await loadTexts('game');
   const files = await filesIn(chosen);
@@ -44,7 +44,7 @@ export async function readLevels(chosen: readonly ChosenFile[]): Promise<LevelIm
   const folders = levelFoldersIn([...files.value.keys()]);
   const levels: CheckedImport[] = [];
   const problems: LevelProblem[] = [];
-  // Without any level the check says what is missing.
+  // If no level folder was found, check the root so that the error names the missing file.
   for (const folder of folders.length === 0 ? [''] : folders) {
     const checked = await checkLevel(files.value, folder);
     const { parsed, compiled } = checked;
@@ -68,7 +68,7 @@ export async function readLevels(chosen: readonly ChosenFile[]): Promise<LevelIm
   return { levels, problems };
 }
 
-/** Takes levels from a file of progress; one that is here already stays as it is. */
+/** Imports the levels from a progress file. Existing levels are not overwritten. */
 export async function addLevels(services: Services, levels: readonly LevelTexts[]): Promise<void> {
   for (const texts of levels) {
     const checked = await checkLevel(bytesOf(texts), '');
@@ -79,18 +79,16 @@ export async function addLevels(services: Services, levels: readonly LevelTexts[
   }
 }
 
-/** Keeps levels that were read. */
 export async function keepLevels(services: Services, levels: readonly CheckedImport[]): Promise<void> {
   for (const { levelId, files, level } of levels) await writeOwnLevel(services, levelId, files, level);
 }
 
-/** A level error in the language in use. */
 export function problemOf(error: LevelError): LevelProblem {
   const place = `${error.file}:${error.line}:${error.column}`;
   return { place, path: error.path, ...describeLevelError(error, translate) };
 }
 
-/** A preset that came with the level, and not with the product. */
+/** Whether a preset is among the imported files, rather than built in. */
 function hasPreset(files: ReadonlyMap<string, Uint8Array>, name: string): boolean {
   return [...files.keys()].some((path) => path === name || path.endsWith(`/${name}`));
 }

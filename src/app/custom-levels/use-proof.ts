@@ -3,16 +3,15 @@ import type { Proof, ProofProgress } from '#authoring';
 import type { ProvableLevel } from '#levels';
 import type { ProofMessage } from './prove-worker.ts';
 
-/** How far the proof of a level is. */
 export type ProofState =
   | { readonly kind: 'running'; readonly progress: ProofProgress | null }
   | { readonly kind: 'done'; readonly proof: Proof }
   | { readonly kind: 'failed' };
 
-/** Proves a level in the background; ends with the component. `load` runs once. */
+/** Validates a level in a worker, which is terminated on unmount. `load` is called once. */
 export function useProof(load: () => Promise<ProvableLevel>): ProofState {
   const [state, setState] = useState<ProofState>({ kind: 'running', progress: null });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what is proved is the level as it was when the proof began
+  // biome-ignore lint/correctness/useExhaustiveDependencies: validates the level as it was on mount
   useEffect(() => {
     const worker = new Worker(new URL('./prove-worker.ts', import.meta.url), { type: 'module' });
     const fail = () => setState({ kind: 'failed' });

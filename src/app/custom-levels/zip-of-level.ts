@@ -3,7 +3,7 @@ import type { Keeper } from '../store/keeper.ts';
 import { writtenIdOf } from '../store/own-levels.ts';
 import { readOwnLevel } from './level-store.ts';
 
-/** An own level as the folder that people write by hand, in a zip; presets of its own lie beside it. */
+/** Zips a custom level in the standard folder layout. Its custom presets go in a sibling folder. */
 export async function zipOfLevel(keeper: Keeper, levelId: string): Promise<Uint8Array<ArrayBuffer>> {
   const files = (await readOwnLevel(keeper, levelId)) ?? {};
   const pathOf = (name: string): string =>

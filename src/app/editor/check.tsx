@@ -5,7 +5,7 @@ import { LevelProblems } from '../custom-levels/level-problems.tsx';
 import { focusSection, Section } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** What is still missing, and the proof once nothing is. */
+/** Lists the draft's errors, and offers validation when there are none. */
 export function Check() {
   const { t } = useTranslation(['editor', 'app']);
   const { draft, state } = useDraft();

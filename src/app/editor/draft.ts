@@ -21,10 +21,9 @@ import { type LevelProblem, problemOf } from '../custom-levels/take-levels.ts';
 import type { Services } from '../services/services.ts';
 import { createStore, type Store } from '../store/external-store.ts';
 
-/** The languages that every level has. */
+/** The languages that every level must provide. */
 export const draftLanguages = ['en', 'de'] as const;
 
-/** One of them. */
 export type DraftLanguage = (typeof draftLanguages)[number];
 
 /** A change to one file of the level. */
@@ -32,7 +31,7 @@ export interface FileEdit extends LevelEdit {
   readonly file: string;
 }
 
-/** Adds to a list of a file without touching what is in it. */
+/** Returns the edits that append to a YAML list without rewriting its existing entries. */
 export function additions(
   file: string,
   path: FileEdit['path'],
@@ -43,7 +42,7 @@ export function additions(
   return added.map((value, index) => ({ file, path: [...path, list.length + index], value }));
 }
 
-/** What `text.<language>.yaml` has so far. */
+/** The contents of `text.<language>.yaml`, which may be incomplete. */
 export interface DraftText {
   readonly title?: string;
   readonly summary?: string;
@@ -53,14 +52,14 @@ export interface DraftText {
   readonly objectives?: Readonly<Record<string, ObjectiveText | null>>;
 }
 
-/** What the trainee reads of an objective. */
+/** An objective's title, hints and step labels. */
 export interface ObjectiveText {
   readonly title?: string;
   readonly hints?: readonly (string | readonly string[])[];
   readonly steps?: Readonly<Record<string, string>>;
 }
 
-/** One wrong run in `blunders.yaml`. */
+/** A faulty run in `blunders.yaml`. */
 export interface DraftMistake {
   readonly id: string;
   readonly expect?: {
@@ -69,26 +68,26 @@ export interface DraftMistake {
   };
 }
 
-/** A level that is being written, as the views see it. */
+/** The state of the level being edited. */
 export interface DraftState {
   readonly files: LevelTexts;
   readonly level: WrittenLevel;
   readonly texts: Readonly<Record<DraftLanguage, DraftText>>;
   readonly solution: readonly WrittenStep[];
   readonly mistakes: readonly DraftMistake[];
-  /** What is wrong or missing; null while it is being checked. */
+  /** The level's errors, or null while a check is pending. */
   readonly problems: readonly LevelProblem[] | null;
   readonly canUndo: boolean;
 }
 
-/** Files as they were before a change; empty where there was none. */
+/** The previous contents of the files that an edit changed. A file that did not exist is an empty string. */
 type Before = LevelTexts;
 
 const MOST_UNDONE = 100;
-/** Whoever types on is not interrupted by the check, which plays the past of the level. */
+/** The check simulates the level's setup steps, so it is debounced to keep typing responsive. */
 const CHECK_AFTER_MS = 500;
 
-/** Holds the files of a level, changes them, keeps them after each change, and says what is wrong with them. */
+/** The level being edited. Applies and undoes edits, saves after each change, and checks for errors. */
 export class Draft {
   readonly state: Store<DraftState>;
   readonly levelId: string;
@@ -129,12 +128,12 @@ export class Draft {
     this.#show({ ...this.state.get().files, ...last });
   }
 
-  /** Checks what is there; for the proof, which wants a whole level. */
+  /** Compiles the current files, for operations that need a complete level. */
   check(): CheckedLevel {
     return compiledOf(this.#parse(this.state.get().files));
   }
 
-  /** What keeps a room of the editor from being opened; empty when it can be. */
+  /** Returns the errors that prevent an authoring mode from opening. */
   problemsOf(workshop: Workshop): readonly LevelProblem[] {
     const opened = openWorkshop(workshop, this.#parse(this.state.get().files), workshopText(workshop));
     return opened.ok ? [] : opened.error.map(problemOf);
@@ -176,7 +175,7 @@ function stateOf(files: LevelTexts, { sources }: ParsedLevel, canUndo: boolean):
   };
 }
 
-/** Opens an own level to be written on. */
+/** Opens a custom level for editing. */
 export async function openDraft(services: Services, levelId: string): Promise<Draft> {
   const [kept, presets] = await Promise.all([readKeptLevel(services.keeper, levelId), presetFiles()]);
   if (kept === null) throw new Error(`There is no level ${JSON.stringify(levelId)}`);

@@ -20,7 +20,10 @@ import { Story } from './story.tsx';
 import { DraftProvider, useDraft } from './use-draft.ts';
 import './editor.css';
 
-/** Where an own level is written: texts and lists here, hardware, start and solution in the room. */
+/**
+ * The level editor. Texts and lists are edited here. Hardware, setup steps and the solution are recorded in
+ * the rack room.
+ */
 export function EditorScreen({ levelId }: { readonly levelId: string }) {
   const services = useServices();
   const draft = usePromise(async () => {
@@ -63,7 +66,6 @@ function Editor({ levelId }: { readonly levelId: string }) {
   );
 }
 
-/** What is always at hand. */
 function Tools({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('editor');
   const { keeper } = useServices();
@@ -99,7 +101,9 @@ function Tools({ levelId }: { readonly levelId: string }) {
   );
 }
 
-/** The address after the hash is the route, so a heading is gone to by hand. */
+/**
+ * Scrolls to a heading and focuses it. Anchor links cannot be used, because the URL fragment holds the route.
+ */
 function goTo(headingId: string): void {
   const heading = document.getElementById(headingId);
   heading?.scrollIntoView({ block: 'start' });
@@ -112,7 +116,7 @@ function undo(draft: Draft, said: string): void {
   announce(said);
 }
 
-/** In a text field the key takes back what was typed there. */
+/** Handles Ctrl+Z, except in text fields, which keep their native undo. */
 function useUndoKey(draft: Draft): void {
   const { t } = useTranslation('editor');
   useEffect(() => {

@@ -12,7 +12,7 @@ type Fault = NonNullable<WrittenLevel['faults']>[number];
 const targets = targetForms();
 const needs = objectiveForms();
 
-/** What breaks, whom it hits, and when. */
+/** Edits the level's faults, including their targets and timing. */
 export function Faults() {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();

@@ -1,9 +1,8 @@
 import { useEffect, useId, useState } from 'react';
 
-/** Whoever pauses so long has written something that is worth keeping. */
 const PAUSE_MS = 600;
 
-/** A text field. What is typed is handed on at each pause and when the field is left. */
+/** A text field that commits its value when typing pauses and when it loses focus. */
 export function TextField(props: {
   readonly label: string;
   readonly value: string;
@@ -47,7 +46,6 @@ export function TextField(props: {
   );
 }
 
-/** One of several. */
 export function SelectField<T extends string>(props: {
   readonly label: string;
   readonly value: T;
@@ -74,7 +72,6 @@ export function SelectField<T extends string>(props: {
   );
 }
 
-/** Any number of several. */
 export function ManyField<T extends string>(props: {
   readonly label: string;
   readonly values: readonly T[];

@@ -9,7 +9,7 @@ import { Pending } from './pending.tsx';
 import { Section } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** Devices and cables, which are put up in the room itself. */
+/** Summarizes the level's devices and cables, which the author places in the rack room. */
 export function Hardware() {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();
@@ -41,7 +41,7 @@ export function Hardware() {
   );
 }
 
-/** The way into a room of the editor, or what keeps it from being opened. */
+/** Opens the rack room in an authoring mode, or lists the errors that prevent it. */
 export function WorkshopButton(props: { readonly workshop: Workshop; readonly text: string }) {
   const { t } = useTranslation('editor');
   const { draft } = useDraft();

@@ -1,7 +1,7 @@
 import { findMistakes } from '#authoring';
 import type { ProvableLevel } from '#levels';
 
-/** Gets a level and answers with mistakes that win it with silver and bronze. */
+/** Receives a level and responds with faulty runs that earn silver and bronze medals. */
 self.addEventListener('message', ({ data }: MessageEvent<ProvableLevel>) =>
   self.postMessage(findMistakes(data)),
 );

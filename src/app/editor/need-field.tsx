@@ -3,10 +3,10 @@ import type { FormField, Forms } from '#levels';
 import { SelectField, TextField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** A need or a target as it stands in `level.yaml`: its kind and what belongs to that. */
+/** A condition or fault target from `level.yaml`: a `kind` and the fields for that kind. */
 export type Kinded = Readonly<Record<string, unknown>> & { readonly kind: string };
 
-/** What a field holds before anybody has filled it in. */
+/** Default values, by field name. */
 const guesses: Readonly<Record<string, unknown>> = {
   evs: 'EVS1',
   node: 'NODE1',
@@ -24,14 +24,14 @@ const guesses: Readonly<Record<string, unknown>> = {
 const guessFor = ({ name, type, choices }: FormField): unknown =>
   guesses[name] ?? (type === 'number' ? 1 : type === 'choice' ? choices[0] : '');
 
-/** A value of this kind with everything that it needs. */
+/** Creates a value of the given kind, with defaults for all required fields. */
 export function valueOfKind(forms: Forms, kind: string, faults: readonly string[]): Kinded {
   const fields = (forms[kind] ?? []).filter(({ optional }) => !optional);
   const values = fields.map((field) => [field.name, field.name === 'fault' ? faults[0] : guessFor(field)]);
   return { kind, ...Object.fromEntries(values) };
 }
 
-/** What an objective, a step or a fault asks for, chosen from a list in plain words. */
+/** Edits a condition or fault target, with a drop-down list for its kind and inputs for its fields. */
 export function NeedField(props: {
   readonly label: string;
   readonly path: readonly (string | number)[];
@@ -61,7 +61,7 @@ export function NeedField(props: {
   );
 }
 
-/** What belongs to the kind of a need or a target. */
+/** The inputs for the fields of a condition or fault target. */
 export function ValueFields({
   path,
   value,

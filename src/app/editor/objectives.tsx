@@ -9,7 +9,7 @@ import { useDraft } from './use-draft.ts';
 
 type Objective = WrittenLevel['objectives'][number];
 
-/** A name that is free, such as `goal-2`. */
+/** Returns an unused ID, such as `goal-2`. */
 export function freeId(prefix: string, taken: readonly string[]): string {
   let number = taken.length + 1;
   while (taken.includes(`${prefix}-${number}`)) number += 1;
@@ -19,7 +19,7 @@ export function freeId(prefix: string, taken: readonly string[]): string {
 const forObjectives = objectiveForms();
 const forSteps = stepForms();
 
-/** What has to be reached to win. */
+/** Edits the level's objectives and their hints. */
 export function Objectives() {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();
@@ -110,7 +110,7 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
   );
 }
 
-/** A list of steps is typed one a line. */
+/** A hint that is a list of steps is edited as one step per line. */
 const hintText = (hint: string | readonly string[] | undefined): string =>
   typeof hint === 'string' ? hint : (hint ?? []).join('\n');
 
@@ -119,7 +119,7 @@ function hintOf(typed: string): string | readonly string[] {
   return lines.length > 1 ? lines : typed.trim();
 }
 
-/** What leads to an objective, and ticks itself. */
+/** Edits an objective's steps, which are checked off automatically during a run. */
 function Steps({ objective, index }: { readonly objective: Objective; readonly index: number }) {
   const { t } = useTranslation('editor');
   const { draft } = useDraft();

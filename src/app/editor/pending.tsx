@@ -11,16 +11,18 @@ import { forgetRuns } from '../store/runs.ts';
 import { focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** One way to take over what was played. */
+/** A button that applies a recorded run to the draft. */
 export interface Taking {
   readonly text: string;
   readonly take: (session: Session) => void;
 }
 
-/** The part of the editor to which a room belongs. */
+/** The editor section for each authoring mode. */
 const sectionOf = { build: 'hardware', start: 'start', solve: 'solution' } as const;
 
-/** Offers to take over what was done in one of the rooms of the editor; shows nothing when nothing was. */
+/**
+ * Offers to apply or discard the actions recorded in an authoring mode. Renders nothing if there are none.
+ */
 export function Pending(props: {
   readonly workshop: Workshop;
   readonly text: (session: Session) => ReactNode;

@@ -1,7 +1,7 @@
 import type { findMistakes } from '#authoring';
 import type { ProvableLevel } from '#levels';
 
-/** Looks for mistakes beside the page, which stays free for its author. */
+/** Generates faulty runs in a worker, so that the editor stays responsive. */
 export async function searchMistakes(level: ProvableLevel): Promise<ReturnType<typeof findMistakes>> {
   const worker = new Worker(new URL('./mistakes-worker.ts', import.meta.url), { type: 'module' });
   try {

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 
-/** Where the keyboard goes on when what had the focus is gone. */
+/** Moves focus to a section heading. Use it when the focused element is about to be removed. */
 export function focusSection(id: string): void {
   document.getElementById(`editor-${id}`)?.focus({ preventScroll: true });
 }
 
-/** A part of the editor, with a heading to which the list of parts leads. */
+/** An editor section with a focusable heading. */
 export function Section(props: {
   readonly id: string;
   readonly title: string;
@@ -25,7 +25,7 @@ export function Section(props: {
   );
 }
 
-/** Takes something out of a part of the editor. */
+/** Removes an item and moves focus to its section's heading. */
 export function RemoveButton(props: {
   readonly name: string;
   readonly section: string;

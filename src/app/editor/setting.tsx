@@ -7,11 +7,21 @@ import { useDraft } from './use-draft.ts';
 const weekdays = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
 const difficulties = ['1', '2', '3'] as const;
 const skills = [
-  ...(['cabling', 'storage', 'networks', 'windows', 'cluster', 'quorum'] as const),
-  ...(['exchange', 'failover', 'planning', 'diagnosis', 'backup', 'balancing'] as const),
+  'cabling',
+  'storage',
+  'networks',
+  'windows',
+  'cluster',
+  'quorum',
+  'exchange',
+  'failover',
+  'planning',
+  'diagnosis',
+  'backup',
+  'balancing',
 ] as const;
 
-/** When the level takes place, for how many people, and what the trainee may open. */
+/** Edits the level's start time, time limit, user count and available consoles. */
 export function Setting() {
   const { t } = useTranslation(['editor', 'common', 'consoles-cluadmin']);
   const { draft, state } = useDraft();
@@ -55,7 +65,7 @@ export function Setting() {
   );
 }
 
-/** What the course map says of the level, and whether the coach is there. */
+/** Edits the level's course map details and coach setting. */
 function CourseFields() {
   const { t } = useTranslation(['editor', 'app']);
   const { draft, state } = useDraft();

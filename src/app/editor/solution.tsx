@@ -10,7 +10,7 @@ import { searchMistakes } from './search-mistakes.ts';
 import { RemoveButton, Section } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** How the level is won, and how it goes wrong: both are played. */
+/** Manages the reference solution and the faulty runs, which the author records by playing the level. */
 export function Solution() {
   const { t } = useTranslation(['editor', 'app']);
   const { draft, state } = useDraft();

@@ -15,7 +15,7 @@ const exchange: readonly string[] = [
   'exchange-on-node2',
 ];
 
-/** Presets that go together, and the time that they take. */
+/** The preset combinations that the editor offers. */
 const combinations = {
   nothing: [],
   windows: ['windows-prepared'],
@@ -29,7 +29,7 @@ type Combination = keyof typeof combinations;
 
 const LASTS = '48h';
 
-/** What was built before the trainee comes: from presets, and by playing on from there. */
+/** Edits the level's starting state, which consists of presets and any recorded setup steps. */
 export function Start() {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();

@@ -3,7 +3,7 @@ import type { DraftText } from './draft.ts';
 import { Section } from './section.tsx';
 import { paragraphsOf, TextsField, typedOf } from './texts-field.tsx';
 
-/** What the trainee reads before and after. */
+/** Edits the texts that the trainee reads before and after a run. */
 export function Story() {
   const { t } = useTranslation('editor');
   return (

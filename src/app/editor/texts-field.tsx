@@ -3,12 +3,12 @@ import { type DraftLanguage, type DraftText, draftLanguages } from './draft.ts';
 import { TextField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** One text of the level in both languages, side by side. */
+/** Edits one level text in both languages, side by side. */
 export function TextsField(props: {
   readonly label: string;
   readonly path: readonly (string | number)[];
   readonly read: (text: DraftText) => string;
-  /** What stands in the file for what was typed; the text itself without it. */
+  /** Converts the input to the value stored in the file. By default, the text is stored unchanged. */
   readonly write?: (typed: string) => unknown;
   readonly lines?: number;
   readonly hint?: string;
@@ -34,13 +34,12 @@ export function TextsField(props: {
   );
 }
 
-/** Paragraphs as they are typed: with an empty line between them. */
+/** Splits text into paragraphs at blank lines. */
 export const paragraphsOf = (typed: string): readonly string[] =>
   typed
     .split(/\n\s*\n/)
     .map((paragraph) => paragraph.trim().replace(/\s*\n\s*/g, ' '))
     .filter((paragraph) => paragraph !== '');
 
-/** The same the other way round. */
 export const typedOf = (paragraphs: readonly string[] | null | undefined): string =>
   (paragraphs ?? []).join('\n\n');

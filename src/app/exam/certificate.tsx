@@ -5,14 +5,14 @@ import { textsFor } from '#i18n';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { useExamPlace } from './exam-place.ts';
 
-/** A sheet to print for an exam that was passed. It says what it is and what it is not. */
+/** A printable practice certificate for a passed exam. */
 export function Certificate(props: {
   readonly evidence: Evidence;
   readonly name: string;
   readonly back: Route;
-  /** What stands above the sheet and is not printed. */
+  /** Controls that appear above the certificate and are not printed. */
   readonly tools?: ReactNode;
-  /** Says how the exam was held, and how to check the sheet. */
+  /** Explains how the exam was administered and how to verify the certificate. */
   readonly footer: ReactNode;
 }) {
   const { t, i18n } = useTranslation(['exam', 'app']);
@@ -54,7 +54,7 @@ export function Certificate(props: {
   );
 }
 
-/** The certificate of an exam that somebody took alone: he says himself whose it is. */
+/** The certificate for a self-administered exam. The candidate enters their own name. */
 export function OwnCertificate({ evidence, back }: { readonly evidence: Evidence; readonly back: Route }) {
   const { t } = useTranslation('exam');
   const [name, setName] = useState('');

@@ -17,12 +17,12 @@ import { bankOfExam } from './question-bank.ts';
 
 const keyOf = (number: string): string => `evidence:${number}`;
 
-/** Exams that are being marked, by when they were begun: a view may ask twice. */
+/** Grading operations by exam start time, so that a repeated call does not grade the exam twice. */
 const underWay = new Map<number, Promise<string>>();
 
 type Place = Pick<ExamPlace, 'exam' | 'rooms'>;
 
-/** Marks an exam that has ended and keeps its evidence. Returns the number of it. */
+/** Grades a finished exam and stores its evidence. Returns the certificate number. */
 export function closeExam(
   keeper: Keeper,
   place: Place,
@@ -47,7 +47,7 @@ async function close(
   const stock = await bankOfExam(running);
   const { exam, rooms: roomPlace } = place;
   const hasRooms = sitting.tasks.some((task) => task.kind === 'room' && task.begunAt !== null);
-  // What lives through a run is fetched for those who have been in a room.
+  // Load the replay code only if the candidate started a lab.
   const rooms = hasRooms ? await import('./exam-rooms.ts') : null;
   const { saves, reports } = (await rooms?.gatherRooms(keeper, roomPlace, sitting)) ?? {
     saves: {},
@@ -58,19 +58,19 @@ async function close(
   const number = numberOf(evidence);
   await keeper.write(keyOf(number), evidence);
   const { points, isPassed } = result;
-  // Another tab may have been first.
+  // Another tab may have already stored the result.
   await record.change((now) =>
     now.running === null
       ? now
       : { ...now, running: null, past: [...now.past, { number, finishedAt, points, isPassed }] },
   );
-  // Nobody has to wait for this.
+  // These run in the background so that they do not delay the result.
   void rooms?.forgetRooms(keeper, roomPlace, sitting);
   void learnFrom(keeper, sitting, stock);
   return record.get().past.at(-1)?.number ?? number;
 }
 
-/** What was missed in an exam comes back in the practice. */
+/** Adds the exam answers to the review schedule, so that missed questions come up again in practice. */
 async function learnFrom(keeper: Keeper, { tasks }: Sitting, stock: Stock): Promise<void> {
   const now = new Date();
   const learnt = await share(keeper, 'practice', parseLearnt);
@@ -83,7 +83,7 @@ async function learnFrom(keeper: Keeper, { tasks }: Sitting, stock: Stock): Prom
   );
 }
 
-/** The evidence that this browser has under a number. */
+/** Returns the stored evidence for a certificate number, or null if it is missing or invalid. */
 export async function readEvidence(keeper: Keeper, number: string): Promise<Evidence | null> {
   const read = evidenceSchema.safeParse(await keeper.read(keyOf(number)));
   return read.success ? read.data : null;

@@ -1,19 +1,22 @@
 import { type Exam, type TimeUsed, usedOnReturn } from '#exam';
 
-/** The time of an exam as this page measures it. */
+/** Measures elapsed exam time in this page. */
 export interface ExamClock {
   usedMs(): number;
-  /** The candidate leaves the exam and stays in the game. */
+  /** Call when the candidate navigates away from the exam without closing the app. */
   leave(): void;
 }
 
-/** A page in the background is woken once a minute. One that stood for longer than this, in ms, has slept. */
+/**
+ * Timers in a background tab still fire once a minute. A gap longer than this means that the computer was
+ * asleep.
+ */
 const ASLEEP_MS = 90_000;
 
-/** The clocks of the exams that were left in this page. */
+/** The timers of exams that the candidate has navigated away from since the page loaded. */
 const left = new Map<string, () => number>();
 
-/** Goes on measuring. The clock on the wall tells how long there was no page. */
+/** Starts or resumes the exam timer. The wall clock determines how long the page was closed. */
 export function startClock(exam: Pick<Exam, 'saveAndReturn'>, name: string, kept: TimeUsed): ExamClock {
   const before = Math.max(kept.usedMs, left.get(name)?.() ?? usedOnReturn(kept, Date.now(), exam));
   const passed = stopwatch(!exam.saveAndReturn);
@@ -26,8 +29,8 @@ export function startClock(exam: Pick<Exam, 'saveAndReturn'>, name: string, kept
 }
 
 /**
- * Ms since now. Nobody can set the page's own clock, but while the computer sleeps it stands on some systems and runs on
- * others. The clock on the wall always runs, and counts only where it is ahead.
+ * Returns a function that reports the elapsed ms. Users cannot change `performance.now()`, but some systems
+ * pause it during sleep. If sleep counts, the wall clock is therefore used whenever it is ahead.
  */
 function stopwatch(countsSleep: boolean): () => number {
   const begun = Date.now();

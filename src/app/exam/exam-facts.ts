@@ -1,13 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import { attemptsLeft, type Exam } from '#exam';
 
-/** Writes an instant of the clock on the wall as people of the language do. */
+/** Returns a function that formats a wall-clock timestamp in the current language. */
 export function useMoment(): (at: number) => string {
   const { i18n } = useTranslation();
   return (at) => new Date(at).toLocaleString(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
 }
 
-/** An exam in a line: how long, how much. */
+/** Returns a one-line summary of an exam's duration and task counts. */
 export function useExamSize(exam: Exam): string {
   const { t } = useTranslation('exam');
   const kinds = { items: 'list.questions', cases: 'list.cases', rooms: 'list.rooms' } as const;
@@ -19,7 +19,7 @@ export function useExamSize(exam: Exam): string {
   return t('list.facts', { minutes: exam.minutes, tasks });
 }
 
-/** The same, and how often it can still be begun. */
+/** Returns the exam summary and a description of the remaining attempts. */
 export function useExamFacts(
   exam: Exam,
   begun: readonly number[],

@@ -9,10 +9,10 @@ import { useExamFacts } from './exam-facts.ts';
 import { type ExamRecord, parseRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 
-/** The shortest first: it shows where one stands. */
+/** The shortest exam is listed first, because it serves as a quick self-assessment. */
 const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
 
-/** The exams that can be taken, with what is left of their attempts. */
+/** Lists the available exams and the attempts remaining for each. */
 export function ExamList() {
   const { t } = useTranslation('exam');
   const { keeper } = useServices();

@@ -5,35 +5,34 @@ import type { Route } from '../routes/route.ts';
 import type { LevelTitle } from '../shell/level-title.ts';
 import type { RunRecord } from '../store/runs.ts';
 
-/** Where an exam is taken: alone in this browser, or as one that the class server holds. Its pages are the same. */
+/** The data and navigation that let self-administered and hosted exams share the same pages. */
 export interface ExamPlace {
   readonly exam: Exam;
   readonly objectives: readonly ExamObjective[];
-  /** The questions as they are asked. */
+  /** The questions as they are presented to the candidate. */
   readonly items: readonly PracticeItem[];
-  /** The page of the exam, or one that belongs to it: `room`, or what follows the number of a result. */
+  /** Returns the route to the exam or one of its subpages, such as `room` or a result. */
   readonly pageOf: (...page: readonly string[]) => Route;
-  /** Where somebody goes who leaves the exam and comes back later; null: its time does not stand. */
+  /** The route for leaving the exam to resume it later. Null if the timer cannot be paused. */
   readonly wayOut: Route | null;
   readonly textOf: (levelId: string) => LevelTitle & { readonly minutes?: number };
   readonly rooms: RoomPlace;
 }
 
-/** Where the rooms of an exam come from, and where their runs are kept until it is marked. */
+/** Defines how lab levels are loaded and where their runs are stored until the exam is graded. */
 export interface RoomPlace {
   readonly load: (levelId: string) => Promise<CompiledLevel>;
   readonly keyOf: (levelId: string) => string;
-  /** Is told of each run that was kept. */
+  /** Called each time a run is saved. */
   readonly onKept?: (run: RunRecord) => void;
 }
 
 const PlaceContext = createContext<ExamPlace | null>(null);
 
-/** Hands the place to the pages of an exam. */
 export const ExamPlaceProvider = PlaceContext.Provider;
 
 export function useExamPlace(): ExamPlace {
   const place = useContext(PlaceContext);
-  if (place === null) throw new Error('There is no exam here');
+  if (place === null) throw new Error('useExamEnvironment requires an ExamEnvironmentProvider');
   return place;
 }

@@ -12,33 +12,33 @@ import type { Keeper } from '../store/keeper.ts';
 import { isRecord } from '../store/parse.ts';
 import { type Shared, share } from '../store/shared.ts';
 
-/** An exam that somebody is in the middle of. */
+/** An exam attempt in progress. */
 export interface RunningExam extends TimeUsed {
   readonly sitting: Sitting;
   /** The digest of the question bank that the exam was drawn from. */
   readonly bank?: string;
 }
 
-/** An exam that was marked; the rest is in its evidence. */
+/** The summary of a graded attempt. The details are in its evidence. */
 export interface PastExam extends Pick<ExamResult, 'points' | 'isPassed'> {
   readonly number: string;
   readonly finishedAt: number;
 }
 
-/** What the browser keeps of an exam. */
+/** The attempt history that the browser stores for one exam. */
 export interface ExamRecord {
   readonly version: 1;
-  /** When it was begun, by the clock on the wall. */
+  /** The wall-clock start time of each attempt. */
   readonly begun: readonly number[];
   readonly running: RunningExam | null;
   readonly past: readonly PastExam[];
 }
 
-/** What all tabs know of an exam. */
+/** Opens an exam's record as a store that is synchronized across tabs. */
 export const shareRecord = (keeper: Keeper, examId: string): Promise<Shared<ExamRecord>> =>
   share(keeper, `exam:${examId}`, parseRecord);
 
-/** Reads what is kept, of any age or origin; what makes no sense is left out. */
+/** Parses a stored record from any release or source, discarding invalid data. */
 export function parseRecord(value: unknown): ExamRecord {
   const record = isRecord(value) ? value : {};
   const listed = (key: string): readonly unknown[] => (Array.isArray(record[key]) ? record[key] : []);
@@ -61,7 +61,10 @@ function parseRunning(value: unknown): RunningExam | null {
   return { sitting: sitting.data, usedMs, seenAt, ...(typeof bank === 'string' ? { bank } : {}) };
 }
 
-/** The record with the time that has passed, and an act if there was one. When time is up the exam ends, whatever was done. */
+/**
+ * Updates the elapsed time and applies the action, if any. At the time limit, the exam ends and the action is
+ * ignored.
+ */
 export function afterTime(record: ExamRecord, exam: Exam, time: TimeUsed, act: Act | null): ExamRecord {
   const { running } = record;
   if (running === null || running.sitting.finishedAt !== null) return record;

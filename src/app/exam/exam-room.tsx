@@ -16,14 +16,14 @@ import { enterRoom, type RoomTask, roomIsFree } from './exam-rooms.ts';
 interface ExamRoomProps {
   readonly task: RoomTask;
   readonly time: ReactNode;
-  /** The room has ended, or the candidate is done with it. */
+  /** Called when the run ends or the candidate ends the lab. */
   readonly onEnd: () => void;
 }
 
-/** A room as a task of an exam: the room that everybody knows, with the exam beside it. */
+/** Shows an exam lab in the standard rack room, with an exam side panel. */
 export function ExamRoom(props: ExamRoomProps) {
   const { pageOf } = useExamPlace();
-  // A room that ends while somebody is in it may be looked at for as long as he stays.
+  // Read only on mount, so that the candidate can keep viewing a lab that ends while it is open.
   const [isClosed] = useState(props.task.endedAt !== null);
   useEffect(() => {
     if (isClosed) navigate(pageOf(), 'replace');
@@ -48,7 +48,7 @@ function OpenRoom({ task, time, onEnd }: ExamRoomProps) {
   return <RoomScreen onRestart={enterAgain} aside={strip} game={game} isToBrief={isToBrief} />;
 }
 
-/** The exam beside the room: its time, and the way back to the other tasks. */
+/** The side panel with the exam timer and a link back to the task list. */
 function Strip(props: { readonly game: Game; readonly time: ReactNode; readonly onEnd: () => void }) {
   const { t } = useTranslation('exam');
   const { pageOf } = useExamPlace();
@@ -91,11 +91,11 @@ function Strip(props: { readonly game: Game; readonly time: ReactNode; readonly 
   );
 }
 
-/** Stands in for the room while another tab has it. */
+/** Shown while the lab is open in another tab. */
 function Elsewhere({ task, onFree }: { readonly task: RoomTask; readonly onFree: () => void }) {
   const { t } = useTranslation('app');
   const place = useExamPlace();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the task is another object with each act
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every action creates a new task object
   useEffect(() => {
     let isWanted = true;
     void roomIsFree(place, task).then(() => isWanted && onFree());

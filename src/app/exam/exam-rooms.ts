@@ -12,26 +12,25 @@ import type { RunRecord } from '../store/runs.ts';
 import type { ExamPlace, RoomPlace } from './exam-place.ts';
 import { noteRoom } from './open-room.ts';
 
-/** A room among the tasks of an exam. */
 export type RoomTask = Extract<Task, { kind: 'room' }>;
 
-/** The level with nothing that helps: no coach, no hints, no steps, nothing that can be taken back. */
+/** Disables the level's coach, hints, step list and undo. */
 function examined({ coach: _, ...level }: CompiledLevel): CompiledLevel {
   return { ...level, isTest: true, objectives: level.objectives.map(({ id }) => ({ id, hints: 0 })) };
 }
 
-/** Opens a save of a room; throws when it is none. */
+/** Opens a lab's save. Throws if the save is invalid. */
 async function openRoomSave(save: unknown, level: CompiledLevel): Promise<Session> {
   const opened = await openAnySave(save, (id) => (id === level.id ? level : null));
   if (!opened.ok) throw new Error(`${level.id}: ${opened.error.path} ${opened.error.detail}`);
   return opened.value;
 }
 
-/** Resolves when no other tab has the room any more. */
+/** Resolves when the lab is no longer open in another tab. */
 export const roomIsFree = ({ rooms }: ExamPlace, task: RoomTask): Promise<void> =>
   runIsOurs(rooms.keyOf(task.id));
 
-/** The run of a room as this browser has it. */
+/** Returns the locally stored run of a lab, or null if there is none. */
 export async function readRoom(
   keeper: Keeper,
   { keyOf }: Pick<RoomPlace, 'keyOf'>,
@@ -43,9 +42,9 @@ export async function readRoom(
 
 let entering: Promise<unknown> = Promise.resolve();
 
-/** Enters a room of an exam, or goes on in it; null while another tab has it. */
+/** Starts or resumes a lab. Returns null if it is open in another tab. */
 export function enterRoom(services: Services, place: ExamPlace, task: RoomTask): Promise<Game | null> {
-  // One after the other: a game that nobody closes would go on writing.
+  // Serialize the calls. Otherwise, an overlapping call could leave a game open that keeps autosaving.
   const entry = entering.then(() => enter(services, place, task));
   entering = entry.catch(() => {});
   noteRoom(entry);
@@ -55,7 +54,7 @@ export function enterRoom(services: Services, place: ExamPlace, task: RoomTask):
 async function enter(services: Services, place: ExamPlace, task: RoomTask): Promise<Game | null> {
   const { rooms, pageOf } = place;
   const key = rooms.keyOf(task.id);
-  // What is still open writes down its newest deeds first: it may be this very room.
+  // Save any open game first, because it may be this lab.
   await leaveGame();
   if (!(await holdRun(key))) return null;
   const level = examined(await rooms.load(task.id));
@@ -74,7 +73,7 @@ async function enter(services: Services, place: ExamPlace, task: RoomTask): Prom
   });
 }
 
-/** The rooms of an exam that has ended: their saves, and what came of each. Those in which nothing was done are left out. */
+/** Collects the saves and reports of a finished exam's labs. Labs without a saved run are omitted. */
 export async function gatherRooms(
   keeper: Keeper,
   place: RoomPlace,
@@ -94,7 +93,7 @@ export async function gatherRooms(
   return { saves, reports };
 }
 
-/** Forgets the rooms of an exam: its evidence has them. */
+/** Deletes an exam's lab runs after they have been copied into its evidence. */
 export async function forgetRooms(
   keeper: Keeper,
   { keyOf }: Pick<RoomPlace, 'keyOf'>,
@@ -103,6 +102,6 @@ export async function forgetRooms(
   for (const task of sitting.tasks) if (task.kind === 'room') await keeper.remove(keyOf(task.id));
 }
 
-/** A room of an exam that was marked, to look back at. */
+/** Opens a lab from a graded exam for review. */
 export const openPastRoom = async ({ load }: RoomPlace, save: unknown, levelId: string): Promise<Session> =>
   openRoomSave(save, await load(levelId));

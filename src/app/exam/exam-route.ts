@@ -1,6 +1,9 @@
 import type { Route } from '../routes/route.ts';
 
-/** The page of an exam; what follows its id is `room`, or the number of an earlier one and what is looked at of it. */
+/**
+ * Returns an exam's route. `page` is `room` for the current lab, or a certificate number and an optional
+ * subpage.
+ */
 export const examRoute = (
   examId: string,
   ...page: readonly string[]

@@ -21,7 +21,7 @@ import { RunningPage } from './running-page.tsx';
 import { StartPage } from './start-page.tsx';
 import './exam.css';
 
-/** An exam: its rules, the exam itself, and what came of earlier ones. */
+/** Shows a self-administered exam's start page, the attempt in progress, or an earlier result. */
 export function ExamScreen(props: { readonly examId: string; readonly page: readonly string[] }) {
   const { examId } = props;
   const [number, part = null] = props.page;
@@ -73,7 +73,10 @@ function Present(props: {
   );
 }
 
-/** The place of an exam that somebody takes alone: this browser has all of it. The seed is that of the running one. */
+/**
+ * Provides the environment for an exam that runs entirely in this browser. `seed` identifies the attempt in
+ * progress.
+ */
 function Alone(props: {
   readonly exam: Exam;
   readonly bank: Stock;

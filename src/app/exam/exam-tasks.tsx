@@ -6,18 +6,18 @@ import { lazyView } from '#ui';
 import { announce } from '../shell/announcements.ts';
 import { TasksPage } from './tasks-page.tsx';
 
-/** When the time that is left is read out, in minutes. */
+/** The remaining times that are announced to screen readers. */
 const READ_OUT: readonly number[] = [10, 5, 1];
 
 const ExamRoom = lazyView(async () => (await import('./exam-room.tsx')).ExamRoom);
 
-/** An exam that somebody is in the middle of: one task at a time, all of them in a list, and the time. */
+/** Shows the current task, the task list and the timer of an exam in progress. */
 export function ExamTasks(props: {
   readonly sitting: Sitting;
   readonly leftMs: number;
   readonly isInRoom: boolean;
   readonly act: (act: Act) => void;
-  /** What is said beside the time. */
+  /** A status message to show next to the timer. */
   readonly note?: ReactNode;
 }) {
   const { sitting, leftMs, isInRoom, act, note } = props;
@@ -35,7 +35,7 @@ export function ExamTasks(props: {
   return <TasksPage sitting={sitting} task={task} time={time} act={act} />;
 }
 
-/** The time that is left is there to be looked at, and is read out three times. */
+/** Shows the remaining time. It is announced only at the thresholds above. */
 function TimeLeft({ leftMs }: { readonly leftMs: number }) {
   const { t } = useTranslation('exam');
   const minutes = Math.ceil(leftMs / 60_000);

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { Exam } from '#exam';
 import { formatPercent } from '#i18n';
 
-/** The lines of the rules that say what counts, alone and in a sitting alike. */
+/** The list items that explain grading, for both self-administered and hosted exams. */
 export function MarkingRules({ exam }: { readonly exam: Exam }) {
   const { t } = useTranslation('exam');
   return (

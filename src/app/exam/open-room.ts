@@ -2,12 +2,12 @@ import type { Game } from '../game/game.ts';
 
 let entering: Promise<Game | null> = Promise.resolve(null);
 
-/** Remembers which room of an exam is being entered. */
+/** Records the lab that is being opened, so that it can be saved later. */
 export function noteRoom(entry: Promise<Game | null>): void {
   entering = entry.catch(() => null);
 }
 
-/** Has the room that was entered last write down its newest deeds. Nothing has to be fetched for that: there may be no line. */
+/** Saves the most recently opened lab. This loads no additional code, so it works offline. */
 export async function flushRoom(): Promise<void> {
   await (await entering)?.flush();
 }

@@ -5,11 +5,10 @@ import { usePromise } from '../shell/use-promise.ts';
 import { useExamPlace } from './exam-place.ts';
 import { openPastRoom } from './exam-rooms.ts';
 
-/** The debrief of a room that was a task of an exam. */
 export function PastRoom(props: {
   readonly levelId: string;
   readonly save: unknown;
-  /** The way back to where it was opened. */
+  /** A link back to the previous page. */
   readonly back: ReactNode;
 }) {
   const { rooms } = useExamPlace();

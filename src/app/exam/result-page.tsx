@@ -8,12 +8,12 @@ import { ResultView } from './result-view.tsx';
 interface ResultProps {
   readonly evidence: Evidence;
   readonly number: string;
-  /** `certificate`, or a room by the id of its level; null: the result. */
+  /** The subpage: `certificate`, a lab's level ID, or null for the result itself. */
   readonly part: string | null;
   readonly missing: ReactNode;
 }
 
-/** What came of an exam that was taken alone. */
+/** The result of a self-administered exam. */
 export function ResultPage({ evidence, number, part, missing }: ResultProps) {
   const { t } = useTranslation('exam');
   const { pageOf } = useExamPlace();

@@ -14,20 +14,20 @@ const PastRoom = lazyView(async () => (await import('./past-room.tsx')).PastRoom
 
 interface ResultViewProps {
   readonly evidence: Evidence;
-  /** A room by the id of its level; null: the result. */
+  /** The level ID of the lab to review, or null to show the result. */
   readonly part: string | null;
-  /** The page of the result, or of a part of it. */
+  /** Returns the route to the result or one of its subpages. */
   readonly partOf: (...parts: readonly string[]) => Route;
   readonly back: { readonly page: Route; readonly text: string };
-  /** What is said to somebody who has missed something. */
+  /** A note that is shown unless the score is perfect. */
   readonly note?: string;
-  /** What stands above the result. */
+  /** Content to show above the result. */
   readonly lead?: ReactNode;
-  /** What stands below a task that is looked back at. */
+  /** Renders additional content below each reviewed task. */
   readonly below?: (taskId: string) => ReactNode;
 }
 
-/** What came of an exam, by subject and task by task; or one of its rooms, to look back at. */
+/** Shows an exam result by objective and by task, or the debrief of one of its labs. */
 export function ResultView(props: ResultViewProps & { readonly missing: ReactNode }) {
   const { t } = useTranslation('exam');
   const { part, evidence, partOf, missing } = props;
@@ -97,7 +97,10 @@ function Result(props: ResultViewProps) {
   );
 }
 
-/** The tasks under the numbers that they had in the exam: all, or those to learn from. */
+/**
+ * Lists the tasks with their original numbers. The list can be filtered to those that did not earn full
+ * credit.
+ */
 function Review({ evidence, partOf, below }: ResultViewProps) {
   const { t } = useTranslation('exam');
   const { items } = useExamPlace();
@@ -156,7 +159,7 @@ function Bar({ objective, share }: ObjectiveResult) {
   );
 }
 
-/** A task with what was done and what would have been right. */
+/** Shows a question with the candidate's answer and the answer key, or a lab with its grade. */
 function Reviewed(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { readonly task: Task }) {
   const { t } = useTranslation('exam');
   const { items, textOf } = useExamPlace();

@@ -12,7 +12,7 @@ import { afterTime, type ExamRecord, type RunningExam } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { ExamTasks } from './exam-tasks.tsx';
 
-/** How often the time that was used is written down, in ms. */
+/** How often the elapsed time is saved. */
 const KEEP_EVERY_MS = 1000;
 
 interface RunningProps {
@@ -21,7 +21,7 @@ interface RunningProps {
   readonly running: RunningExam;
 }
 
-/** The exam in the middle, or being marked. */
+/** Shows an exam that is in progress or being graded. */
 export function RunningPage(props: RunningProps & { readonly isInRoom: boolean }) {
   const { exam, running, isInRoom } = props;
   const { sitting } = running;
@@ -31,7 +31,7 @@ export function RunningPage(props: RunningProps & { readonly isInRoom: boolean }
   return <ExamTasks sitting={sitting} leftMs={leftMs} isInRoom={isInRoom} act={act} />;
 }
 
-/** Lets the exam's time pass, and gives the way to act in it. */
+/** Runs the exam timer and returns a function that dispatches the candidate's actions. */
 function useExam(exam: Exam, record: Shared<ExamRecord>, running: RunningExam): (act: Act) => void {
   const [clock] = useState(() => startClock(exam, `${exam.id} ${record.get().begun.at(-1)}`, running));
   const change = useCallback(
@@ -56,13 +56,13 @@ function useExam(exam: Exam, record: Shared<ExamRecord>, running: RunningExam): 
   return change;
 }
 
-/** Marks an exam that has ended, and leads to its result. */
+/** Grades a finished exam and navigates to the result. */
 function Marking({ exam, record, running }: RunningProps) {
   const { t } = useTranslation('exam');
   const { keeper } = useServices();
   const { rooms } = useExamPlace();
   const [problem, setProblem] = useState<{ readonly error: unknown } | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once; nothing of the exam changes any more
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a finished exam is graded only once
   useEffect(() => {
     closeExam(keeper, { exam, rooms }, record, running).then(
       (number) => navigate(examRoute(exam.id, number), 'replace'),

@@ -14,7 +14,7 @@ import { examRoute } from './exam-route.ts';
 import { MarkingRules } from './marking-rules.tsx';
 import { bankDigest } from './question-bank.ts';
 
-/** What applies in an exam, before it is begun, and earlier results. */
+/** Shows an exam's rules, the start button and earlier results. */
 export function StartPage({ exam, record }: { readonly exam: Exam; readonly record: Shared<ExamRecord> }) {
   const { t, i18n } = useTranslation('exam');
   const { begun, past } = useStore(record);

@@ -8,7 +8,7 @@ import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { useExamPlace } from './exam-place.ts';
 
-/** A task, the way to the others, and the way out. */
+/** Shows the current task, the task navigation and the exit controls. */
 export function TasksPage(props: {
   readonly sitting: Sitting;
   readonly task: Task;
@@ -20,7 +20,7 @@ export function TasksPage(props: {
   const { sitting, task, time, act } = props;
   const { now, tasks } = sitting;
   const heading = useRef<HTMLHeadingElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each task begins at its heading
+  // biome-ignore lint/correctness/useExhaustiveDependencies: focuses the heading when the task changes
   useEffect(() => heading.current?.focus(), [now]);
   const goTo = (next: number) => act({ act: 'goTo', task: next });
   return (
@@ -64,7 +64,10 @@ export function TasksPage(props: {
   );
 }
 
-/** The end, with a question that names what is not done; and the way to come back later, where there is one. */
+/**
+ * The finish button, whose confirmation lists any incomplete tasks, and a link to resume later if the exam
+ * allows it.
+ */
 function WayOut(props: { readonly tasks: readonly Task[]; readonly act: (act: Act) => void }) {
   const { t } = useTranslation('exam');
   const { items, wayOut } = useExamPlace();
@@ -127,7 +130,7 @@ function TaskView(props: {
   );
 }
 
-/** What a room is about, and the way in. */
+/** Shows a lab's summary and a button that opens it. */
 function RoomView(props: {
   readonly task: Extract<Task, { kind: 'room' }>;
   readonly heading: RefObject<HTMLHeadingElement | null>;

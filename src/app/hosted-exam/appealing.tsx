@@ -5,7 +5,7 @@ import type { Refused } from '../api/ask-server.ts';
 import { errorText } from '../api/error-text.ts';
 import type { HeldExam } from './held-exam.ts';
 
-/** What became of a task after it was marked, and the way to say something against its marking. */
+/** Shows whether a graded task has been withdrawn or appealed, and lets the candidate submit an appeal. */
 export function Appealing(props: {
   readonly held: HeldExam;
   readonly task: string;
@@ -63,7 +63,7 @@ function AppealForm(props: { readonly held: HeldExam; readonly task: string; rea
         required
         maxLength={500}
         autoComplete="off"
-        // biome-ignore lint/a11y/noAutofocus: whoever asked for the field wants to type
+        // biome-ignore lint/a11y/noAutofocus: the user has just opened this field
         autoFocus
       />
       {problem !== null && (

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 
-/** Gives the focus to the heading of a page that came up by itself, where what had the focus is gone. */
+/** Focuses the page heading on mount if focus was lost, as happens when a page is replaced automatically. */
 export function useHeadingFocus(): void {
   useEffect(() => {
     const heading = document.querySelector<HTMLElement>('main h1');

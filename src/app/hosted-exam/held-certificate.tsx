@@ -4,7 +4,7 @@ import { Certificate } from '../exam/certificate.tsx';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { QrCode } from '../shell/qr-code.tsx';
 
-/** The certificate of an exam that a server has held: whoever gets the sheet can ask that server. */
+/** The certificate for a hosted exam. It includes a code and a link for verifying it with the server. */
 export function HeldCertificate({ result, back }: { readonly result: HeldResult; readonly back: Route }) {
   const { t } = useTranslation('exam');
   const { evidence, code } = result;

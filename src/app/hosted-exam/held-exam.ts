@@ -29,7 +29,7 @@ import {
   writePaper,
 } from './held-record.ts';
 
-/** How often the time is looked at, and how often the server hears that somebody is there, in ms. */
+/** How often the exam timer is updated. */
 const LOOK_EVERY_MS = 1000;
 const STILL_HERE_MS = 5000;
 /** Short enough that a stalled sync is retried within the grace period at the end of an exam. */
@@ -44,23 +44,23 @@ interface StoredExam {
 }
 
 /**
- * An exam that the class server holds, at a candidate's. All that is done is kept here first and then sent, again and again until
- * it has arrived: nobody waits for a line.
+ * The candidate's client for a hosted exam. Each action is stored locally and then resent until the server
+ * acknowledges it, so the candidate can keep working offline.
  */
 export class HeldExam {
   readonly record: Shared<HeldRecord>;
   readonly paper: Store<SentPaper | null>;
   readonly isUp = createStore(true);
-  /** The server's clock, as far as it is known here. */
+  /** The estimated current time on the server. */
   readonly clock: Store<number>;
   private readonly services: Services;
   private readonly pin: string;
   private readonly onOver: () => void;
   private readonly timer: ReturnType<typeof setInterval>;
   private base: { readonly clock: number; readonly at: number };
-  /** Runs of rooms that have not arrived. */
+  /** Lab runs that the server has not acknowledged. */
   private waiting: Map<string, RoomRun>;
-  /** The newest run of each room. */
+  /** The latest run of each lab. */
   private readonly runs: Map<string, RoomRun>;
   /** The first tick syncs, because the previous page may have left work unsent. */
   private toldAt = Number.NEGATIVE_INFINITY;
@@ -74,7 +74,8 @@ export class HeldExam {
     this.paper = createStore(paper);
     this.onOver = onOver;
     this.runs = new Map(runs);
-    // The server ignores a run that arrives after the act that ends its lab, so all of them go with the first sync.
+    // The server ignores a run that arrives after the action that ends its lab, so the first sync includes
+    // all runs.
     this.waiting = new Map(runs);
     this.base = { clock: Date.now() + record.get().aheadMs, at: performance.now() };
     this.clock = createStore(this.base.clock);
@@ -85,7 +86,7 @@ export class HeldExam {
     clearInterval(this.timer);
   }
 
-  /** The exam as it stands here; null before the beginning. */
+  /** Returns the local state of the attempt, or null if it has not started. */
   sitting(): Sitting | null {
     const paper = this.paper.get();
     return paper && afterActs(paper.sitting, this.record.get().acts);
@@ -98,7 +99,10 @@ export class HeldExam {
     return ok(null);
   }
 
-  /** What ends a room or the exam takes the newest deeds in the room along. */
+  /**
+   * Records an action. If it ends a lab or the exam, the lab's latest progress is saved first and sent with
+   * it.
+   */
   readonly act = (act: Act): void => {
     const ends = act.act === 'endRoom' || act.act === 'finish';
     const hasRooms = this.sitting()?.tasks.some((task) => task.kind === 'room' && task.begunAt !== null);
@@ -108,7 +112,7 @@ export class HeldExam {
     }
     const before = this.acting ?? Promise.resolve();
     const own = before.then(async () => {
-      // What cannot be written down is as it was a second ago.
+      // If the save fails, continue with the last autosave.
       if (ends) await flushRoom().catch(() => {});
       this.add(act);
       if (this.acting === own) this.acting = null;
@@ -116,22 +120,22 @@ export class HeldExam {
     this.acting = own;
   };
 
-  /** Notes what was done in a room. */
+  /** Queues a saved lab run for upload. */
   readonly keepRun = (run: RunRecord): void => {
     const [before, next] = [this.runs.get(run.levelId), recordRun(run.save as SaveFile)];
     if (before?.hash === next.hash && before.now === next.now) return;
     this.noteRun(run.levelId, next);
     this.waiting.set(run.levelId, next);
-    // While only time passes, it is enough to tell now and then.
+    // Send new commands immediately. If only time has advanced, the periodic sync is enough.
     if (before?.entries.length !== next.entries.length) void this.tell();
   };
 
-  /** Remembers a run as it is known here or at the server. */
+  /** Records a lab's latest run without queuing it for upload. */
   noteRun(levelId: string, run: RoomRun): void {
     this.runs.set(levelId, run);
   }
 
-  /** Takes over how things stand at the server. */
+  /** Merges the server's state into the local record. */
   async takeSeat({ facts, now, paper, acts }: Answer): Promise<void> {
     if (paper !== null && this.paper.get() === null) {
       await writePaper(this.services.keeper, this.pin, paper);
@@ -145,7 +149,7 @@ export class HeldExam {
     await this.takeNow(now);
   }
 
-  /** What came of the exam, once it has ended. */
+  /** Fetches the result of a finished exam. */
   result(): Promise<Result<HeldResult, Refused>> {
     return this.ask('GET', 'exam/result');
   }
@@ -154,17 +158,17 @@ export class HeldExam {
     return this.ask('GET', 'exam/score');
   }
 
-  /** What may have changed of the result. */
+  /** Fetches the current verification code, appeals and withdrawn tasks. */
   resultNews(): Promise<Result<ResultNews, Refused>> {
     return this.ask('GET', 'exam/result/news');
   }
 
-  /** Says something against the marking of a task. */
+  /** Submits an appeal against a task's grade. */
   appeal(task: string, said: string): Promise<Result<unknown, Refused>> {
     return this.ask('POST', 'exam/appeals', { task, said });
   }
 
-  /** Remembers which marking the candidate has looked at. */
+  /** Records which version of the result the candidate has seen. */
   async noteSeen(seen: string): Promise<void> {
     await this.record.change((kept) => ({ ...kept, seen }));
   }
@@ -194,11 +198,11 @@ export class HeldExam {
     if (performance.now() - this.toldAt >= STILL_HERE_MS) void this.tell();
   }
 
-  /** Sends what has not arrived. Several who ask at the same time wait for the same answer. */
+  /** Sends all unacknowledged data. Concurrent callers share one request. */
   private tell(): Promise<void> {
     this.telling ??= this.send().then((isTaken) => {
       this.telling = null;
-      // What was done meanwhile does not wait for the next time.
+      // Immediately send any actions that were added during the request.
       const { acts, now } = this.record.get();
       if (isTaken && acts.length > now.kept) void this.tell();
     });
@@ -220,7 +224,7 @@ export class HeldExam {
     return true;
   }
 
-  /** Before the beginning the trainer may still change something. */
+  /** Reloads the seat, because the instructor can change its settings before the exam starts. */
   private async lookIn(): Promise<boolean> {
     const answer = await this.ask<Answer>('GET', 'exam');
     if (answer.ok) await this.takeSeat(answer.value);
@@ -243,7 +247,7 @@ export class HeldExam {
   }
 }
 
-/** Opens the exam of a seat: as the server has it, or without a line as it is kept here. */
+/** Opens a seat's exam from the server, or from local data if the server cannot be reached. */
 export async function openHeld(
   services: Services,
   pin: string,

@@ -9,14 +9,14 @@ import { useStore } from '../store/external-store.ts';
 import type { HeldExam } from './held-exam.ts';
 import { roomKey } from './held-record.ts';
 
-/** The place of an exam that is held, for the pages that all exams share. */
+/** Provides a hosted exam's environment to the shared exam pages. */
 export function HeldPlace(props: {
   readonly held: HeldExam;
   readonly pin: string;
   readonly exam: ExamPlace['exam'];
   readonly items: readonly PracticeItem[];
   readonly objectives: readonly ExamObjective[];
-  /** A level that is not among those of the running exam. */
+  /** Looks up a level in another source, such as the evidence. It takes precedence over the exam paper. */
   readonly levelOf?: (id: string) => CompiledLevel | undefined;
   readonly children: ReactNode;
 }) {

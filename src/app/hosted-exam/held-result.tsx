@@ -12,19 +12,19 @@ import type { HeldExam } from './held-exam.ts';
 import { HeldPlace } from './held-place.tsx';
 import { type Pending, PendingResult, pendingState } from './pending-result.tsx';
 
-/** How often it is asked whether the result has changed, in ms. */
+/** How often to check whether the result has changed. */
 const LOOK_EVERY_MS = 10_000;
-/** And while it is not there yet. */
+/** How often to poll while the exam is being graded. */
 const WAIT_MS = 1000;
 
 interface HeldResultProps {
   readonly held: HeldExam;
   readonly pin: string;
-  /** `certificate`, or a room by the id of its level; null: the result. */
+  /** The subpage: `certificate`, a lab's level ID, or null for the result itself. */
   readonly part: string | null;
 }
 
-/** What came of an exam that the server has held. It may change: a question can be withdrawn. */
+/** Shows a hosted exam's result, which can change if the instructor withdraws a question. */
 export function HeldResultPage({ held, pin, part }: HeldResultProps) {
   const { t } = useTranslation('exam');
   const { known, pending, look } = useResult(held);
@@ -72,7 +72,7 @@ interface Known {
   readonly news: ResultNews;
 }
 
-/** Asks for the result, and again whether it has changed; `look` asks at once. */
+/** Fetches the result and polls for changes. `look` refreshes it immediately. */
 function useResult(held: HeldExam): {
   readonly known: Known | null;
   readonly pending: Pending;
@@ -81,7 +81,7 @@ function useResult(held: HeldExam): {
   const [known, setKnown] = useState<Known | null>(null);
   const [pending, setPending] = useState<Pending>({ kind: 'grading' });
   const [round, setRound] = useState(0);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each round asks at once
+  // biome-ignore lint/correctness/useExhaustiveDependencies: changing `round` triggers a refresh
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isWanted = true;
@@ -107,7 +107,7 @@ function useResult(held: HeldExam): {
   return { known, pending, look: () => setRound((count) => count + 1) };
 }
 
-/** Says that the exam was marked anew since somebody last looked, and that something came too late. */
+/** Notifies the candidate of late submissions, and of any regrading since they last saw the result. */
 function News({ held, result }: { readonly held: HeldExam; readonly result: HeldResult }) {
   const { t } = useTranslation('exam');
   const { seen, now } = useStore(held.record);

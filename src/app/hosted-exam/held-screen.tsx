@@ -15,17 +15,17 @@ interface HeldScreenProps {
   readonly pin: string;
   readonly token: string;
   readonly path: readonly string[];
-  /** The seat was given to another computer, or is gone. */
+  /** Called if the seat was deleted or reassigned to another computer. */
   readonly onOver: () => void;
-  /** Nobody answers, and nothing is kept here. */
+  /** Called if the server cannot be reached and there is no local copy of the exam. */
   readonly onNoServer: () => void;
 }
 
-/** An exam that the class server holds, from its rules to its result. */
+/** Shows a hosted exam, from the lobby through to the result. */
 export function HeldScreen({ pin, token, path, onOver, onNoServer }: HeldScreenProps) {
   const services = useServices();
   const [held, setHeld] = useState<HeldExam | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the ways out are others with each render
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the callbacks change on every render
   useEffect(() => {
     let isWanted = true;
     let close = () => {};
@@ -69,7 +69,7 @@ function Held(props: { readonly held: HeldExam; readonly pin: string; readonly p
   );
 }
 
-/** Says that what is done waits for a line, and that this is no reason to wait. */
+/** When offline, tells the candidate that they can keep working and that their answers will be sent later. */
 function LineState({ held }: { readonly held: HeldExam }) {
   const { t } = useTranslation('exam');
   const isUp = useStore(held.isUp);

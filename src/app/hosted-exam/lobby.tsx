@@ -11,7 +11,7 @@ import { useStore } from '../store/external-store.ts';
 import { useHeadingFocus } from './heading-focus.ts';
 import type { HeldExam } from './held-exam.ts';
 
-/** What applies in an exam that is held, and the way into it when it is time. */
+/** Shows a hosted exam's rules, and enables the start button when the session opens. */
 export function Lobby({ held }: { readonly held: HeldExam }) {
   const { t, i18n } = useTranslation('exam');
   const { t: classText } = useTranslation('class');
@@ -77,7 +77,7 @@ export function Lobby({ held }: { readonly held: HeldExam }) {
   );
 }
 
-/** The exam has ended here, and the server does not know it yet. */
+/** Shown after the candidate finishes, until the server confirms the submission. */
 export function HandingIn({ held }: { readonly held: HeldExam }) {
   const { t } = useTranslation('exam');
   const isUp = useStore(held.isUp);

@@ -7,7 +7,7 @@ interface AdmissionProps {
   readonly seats: readonly { readonly id: string; readonly name: string; readonly isAskedFor: boolean }[];
 }
 
-/** Controls who can join a class or sitting: the admission lock, and requests to take over a seat. */
+/** Controls who can join a class or exam session: the admission lock, and requests to take over a seat. */
 export function Admission({ classId, isLocked, seats }: AdmissionProps) {
   const { t } = useTranslation('class');
   return (

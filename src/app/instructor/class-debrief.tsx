@@ -11,13 +11,13 @@ import { TwoRuns } from './two-runs.tsx';
 import type { ClassNow } from './use-class.ts';
 import { useOrders } from './use-orders.ts';
 
-/** All desks of a class on one timeline. Nobody is ranked or named unless the trainer wants it. */
+/** Shows all runs in a class on one timeline. The instructor can toggle ranking and names. */
 export function ClassDebrief({ now }: { readonly now: ClassNow }) {
   const { t } = useTranslation('class');
   const [isRanked, setRanked] = useState(false);
   const [isNamed, setNamed] = useState(true);
   const [beside, setBeside] = useState<readonly string[]>([]);
-  // A look back is taken at one moment: what desks do meanwhile is for the next one.
+  // The debrief is a snapshot. Later progress appears the next time it is opened.
   const [desks] = useState(() => now.desks.filter(({ row, doubt }) => row !== null && doubt === null));
   const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
   const runs = useSeatRuns(desks.map(({ id }) => id));
@@ -55,7 +55,7 @@ export function ClassDebrief({ now }: { readonly now: ClassNow }) {
               name={nameOf(run)}
               classId={now.class.id}
               isBeside={beside.includes(run.id)}
-              // A third one takes the place of the first.
+              // Selecting a third run deselects the first.
               onBeside={(isOn) =>
                 setBeside([...beside.filter((id) => id !== run.id), ...(isOn ? [run.id] : [])].slice(-2))
               }
@@ -75,7 +75,7 @@ export function ClassDebrief({ now }: { readonly now: ClassNow }) {
   );
 }
 
-/** What the trainer let fail, as far as any desk has come. */
+/** Lists the instructor's faults up to the latest time that any desk has reached. */
 function LetFail({ classId, endMs }: { readonly classId: string; readonly endMs: number }) {
   const { t } = useTranslation('class');
   const { orders } = useOrders(classId);
@@ -154,7 +154,7 @@ function Switch(props: {
   );
 }
 
-/** The outages of a run on the time that all have in common. */
+/** Draws a run's outages on the shared time axis. */
 function Bar({ run, endMs, name }: { readonly run: SeatRun; readonly endMs: number; readonly name: string }) {
   const { t } = useTranslation('class');
   const part = (value: number) => `${(100 * value) / endMs}%`;
@@ -179,7 +179,7 @@ function Bar({ run, endMs, name }: { readonly run: SeatRun; readonly endMs: numb
   );
 }
 
-/** The kinds of loss of the whole class, the dearest first. */
+/** Lists the causes of downtime across the class, largest first. */
 function Causes({ runs }: { readonly runs: readonly SeatRun[] }) {
   const { t } = useTranslation(['class', 'events']);
   const sums = new Map<string, number>();
@@ -204,7 +204,7 @@ function Causes({ runs }: { readonly runs: readonly SeatRun[] }) {
   );
 }
 
-/** Lives through the runs one after the other; the page stays alive between them. */
+/** Replays the runs one at a time so that the page stays responsive. */
 function useSeatRuns(seats: readonly string[]): readonly SeatRun[] {
   const ask = useTrainerLink();
   const [runs, setRuns] = useState<readonly SeatRun[]>([]);

@@ -9,7 +9,7 @@ import { ClassTools } from './class-tools.tsx';
 import { DeskTable } from './desk-table.tsx';
 import type { ClassNow } from './use-class.ts';
 
-/** All desks at a glance, and what can be done for some or all of them. */
+/** Shows the desk table and the controls for the selected desks or the whole class. */
 export function ClassDesks({ now, problem }: { readonly now: ClassNow; readonly problem: Refused | null }) {
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());

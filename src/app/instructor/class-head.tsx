@@ -2,11 +2,11 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { QrCode } from '../shell/qr-code.tsx';
 
-/** What the room has to see to come in: the number of the class, the address, and a code that holds both. */
+/** Shows how to join the class: the URL, the PIN and a QR code that contains both. */
 export function ClassHead(props: {
   readonly title: string;
   readonly pin: string;
-  /** How many have come in. */
+  /** The number of people who have joined. */
   readonly seats: number;
 }) {
   const { t } = useTranslation('class');

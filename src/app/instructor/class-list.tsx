@@ -16,10 +16,10 @@ import { AccountMenu } from './account-menu.tsx';
 import { NewExamForm } from './exam/new-exam-form.tsx';
 import { useTrainerLink } from './trainer-link.ts';
 
-/** How long the server keeps a class. */
+/** How long the server retains a class. */
 const KEPT_MS = 30 * 24 * 3_600_000;
 
-/** All classes of this server, and the form that makes a new one. */
+/** Lists the server's classes and exam sessions, with forms for creating new ones. */
 export function ClassList({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation('class');
   const ask = useTrainerLink();
@@ -29,9 +29,9 @@ export function ClassList({ onToken }: { readonly onToken: (token: string) => vo
   const [leaving, setLeaving] = useState<ClassRecord | null>(null);
   const [round, setRound] = useState(0);
   const heading = useRef<HTMLHeadingElement>(null);
-  // The password's field had the focus, and is gone.
+  // The password field that had focus has been removed.
   useEffect(() => heading.current?.focus(), []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each round asks anew
+  // biome-ignore lint/correctness/useExhaustiveDependencies: changing `round` reloads the list
   useEffect(() => {
     void ask<{ classes: readonly ClassRecord[]; levels: readonly string[] }>('GET', 'classes').then(
       (answer) => {
@@ -46,7 +46,7 @@ export function ClassList({ onToken }: { readonly onToken: (token: string) => vo
     const answer = await ask('DELETE', `classes/${id}`);
     if (!answer.ok) setProblem(answer.error);
     setRound(round + 1);
-    // The button that was pressed goes with the class.
+    // The focused button is removed along with its class.
     heading.current?.focus();
   };
   return (
@@ -188,7 +188,10 @@ function NewClassForm(props: NewClassProps) {
   );
 }
 
-/** The levels of the course, the trainer's own, and those that lie beside the server. */
+/**
+ * Lists the built-in levels, the instructor's custom levels, and the levels in the server's data folder
+ * (`beside`).
+ */
 function LevelChoice({ beside }: { readonly beside: readonly string[] }) {
   const { t } = useTranslation('class');
   const id = useId();

@@ -8,7 +8,7 @@ import { NoClass } from './no-class.tsx';
 import { Projector } from './projector.tsx';
 import { useClass } from './use-class.ts';
 
-/** The pages of one class: all desks, one of them, the look back, and what may be shown to everybody. */
+/** Routes to a class's dashboard, a single desk, the debrief or the projector view. */
 export function ClassPages({ classId, view }: { readonly classId: string; readonly view: TrainerView }) {
   if (view === 'exam') return <ExamDesk classId={classId} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;

@@ -17,7 +17,7 @@ import { useOrders } from './use-orders.ts';
 
 const paces = ['paused', '1', '10', '60'] as const;
 
-/** What a trainer does for the desks that he has chosen, or for all. */
+/** The instructor's controls. They apply to the selected desks, or to all desks if none is selected. */
 export function ClassTools({ now, seats }: { readonly now: ClassNow; readonly seats: readonly string[] }) {
   const { t } = useTranslation('class');
   const ask = useTrainerLink();
@@ -81,7 +81,10 @@ export function ClassTools({ now, seats }: { readonly now: ClassNow; readonly se
   );
 }
 
-/** The clock of the class, or a way to stop everybody where each has his own. */
+/**
+ * Shows the shared clock's speed control, or a button that pauses everyone if trainees control their own
+ * speed.
+ */
 function Time(props: {
   readonly now: ClassNow;
   readonly time: ClassTime;

@@ -30,7 +30,6 @@ interface DeskLineProps {
   readonly onRemove: () => void;
 }
 
-/** A desk in the table. */
 export function DeskLine(props: DeskLineProps) {
   const { t } = useTranslation('class');
   const { desk, now } = props;

@@ -21,7 +21,7 @@ const columns = [
   'actions',
 ] as const;
 
-/** The desks as a table, whoever needs help first on top. */
+/** Lists the desks, with those that most need help at the top. */
 export function DeskTable(props: {
   readonly now: ClassNow;
   readonly chosen: ReadonlySet<string>;

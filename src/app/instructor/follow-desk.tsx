@@ -22,7 +22,7 @@ interface SeatPlace {
   readonly seatId: string;
 }
 
-/** A desk as it is now, in the trainer's own browser: it lives through the same log. */
+/** Shows a trainee's desk live by replaying its log in the instructor's browser. */
 export function FollowDesk({ classId, seatId }: SeatPlace) {
   const services = useServices();
   const ask = useTrainerLink();
@@ -63,7 +63,7 @@ function Following({ followed, classId }: { readonly followed: Followed; readonl
   );
 }
 
-/** Says why there is no desk to be seen, and leads back to the others. */
+/** Explains why the desk cannot be shown, and links back to the dashboard. */
 function NoSeat({ problem, classId }: { readonly problem: Refused; readonly classId: string }) {
   const { t } = useTranslation('class');
   return (
@@ -117,7 +117,7 @@ function FollowStrip(props: {
   );
 }
 
-/** The whole debrief of one desk. */
+/** Shows the full debrief of one trainee's attempt. */
 export function SeatDebrief({
   classId,
   seatId,

@@ -12,19 +12,19 @@ import { orderTo } from './new-order.ts';
 import { liveSeat, type SeatLog } from './seat-runs.ts';
 import type { AskAsTrainer } from './trainer-link.ts';
 
-/** A desk that is looked at. */
+/** A desk that the instructor is watching. */
 export interface Followed {
   readonly seat: Seat;
   readonly game: Game;
   readonly keyboard: Pick<Keyboard, 'lending' | 'lend'>;
-  /** Why nothing more is heard of the desk; null while all is well. */
+  /** The error from the last request, or null if it succeeded. */
   readonly problem: Store<Refused | null>;
   stop(): void;
 }
 
 const LOOK_EVERY_MS = 500;
 
-/** Time passes at the desk and not here. */
+/** A pacer that never advances, because time is controlled by the watched desk. */
 const still: Pacer = {
   pace: () => 'paused',
   setPace: () => {},
@@ -36,8 +36,8 @@ const still: Pacer = {
 };
 
 /**
- * Lives through the log of a desk as it grows. What the trainer does here goes there as an order, if he has been lent the
- * keyboard, and comes back with the log.
+ * Replays a desk's log as it grows. If the instructor has control, their actions are sent to the desk as
+ * commands and take effect here when they appear in its log.
  */
 export async function followDesk(
   services: Services,
@@ -71,7 +71,7 @@ export async function followDesk(
     if (answer.ok && answer.value.state !== null) {
       const { state, entries } = answer.value;
       const { now } = session.frame().world;
-      // The trainee went back in time, or his page was loaded anew: what is shown here has not happened any more.
+      // If the trainee rewound or reloaded, the state shown here is no longer part of their run.
       const isNewSegment = state.simVersion !== (log.state ?? state).simVersion;
       if (state.attempt !== attempt || isNewSegment || Math.min(state.now, entries[0]?.at ?? now) < now)
         return location.reload();

@@ -10,7 +10,7 @@ import type { ClassNow } from './use-class.ts';
 
 const MS_PER_MINUTE = 60_000;
 
-/** Chooses what fails, where and when, and says beforehand on how many desks it is possible. */
+/** Lets the instructor choose a fault, its target and its time, and shows how many desks it applies to. */
 export function InjectDialog(props: {
   readonly now: ClassNow;
   readonly seats: readonly string[];
@@ -79,10 +79,10 @@ export function InjectDialog(props: {
   );
 }
 
-/** A list of which one is chosen by its place. */
+/** A drop-down list whose value is the selected index. */
 function Choice(props: {
   readonly label: string;
-  /** It has the focus when it appears: the dialog was open before there was anything to choose. */
+  /** Focuses the list on mount, because the dialog opens before the options have loaded. */
   readonly isFirst?: boolean;
   readonly value: number;
   readonly options: readonly string[];

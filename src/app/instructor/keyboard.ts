@@ -1,21 +1,24 @@
 import type { DeskOverview, OrderBody } from '#classroom';
 import { createStore, type Followed } from '../store/external-store.ts';
 
-/** What a desk tells of its keyboard; desks of an older game do not say whether they were asked. */
+/** The remote control fields that a desk reports. Older clients omit `isAsked`. */
 export type KeyboardState = Pick<DeskOverview, 'isLent' | 'have'> & { readonly isAsked?: boolean };
 
-/** `have`: the trainer has it. `kept`: he has asked for it, and the trainee has not lent it or has it back. */
+/**
+ * The instructor's control of a desk: not requested (`own`), requested (`asked`), granted (`have`), or denied
+ * or revoked (`kept`).
+ */
 export type Lending = 'own' | 'asked' | 'have' | 'kept';
 
-/** The keyboard of a desk that is looked at: the trainee's, until he lends it. */
+/** Tracks who controls a watched desk. The trainee has control until they grant it to the instructor. */
 export class Keyboard {
   readonly lending: Followed<Lending>;
   private readonly known = createStore<Lending>('own');
-  /** Number of the trainer's question for it. */
+  /** The number of the instructor command that requested control. */
   private question: number | null = null;
   private readonly order: (body: Partial<OrderBody>) => Promise<number | null>;
 
-  /** @param order gives the desk an order, and its number when the server has it */
+  /** @param sendCommand sends a command to the desk and resolves to its number, or to null if it fails */
   constructor(order: Keyboard['order'], state: KeyboardState | null) {
     this.lending = this.known;
     this.order = order;
@@ -26,7 +29,7 @@ export class Keyboard {
     this.known.set(this.read(state));
   }
 
-  /** Asks for it, or gives it back. */
+  /** Requests or releases control. */
   async lend(isAsked: boolean): Promise<void> {
     const n = await this.order({ lend: isAsked });
     if (n === null) return;

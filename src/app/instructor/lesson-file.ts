@@ -3,12 +3,15 @@ import type { FaultKind, FaultTarget } from '#domain';
 
 const MS_PER_MINUTE = 60_000;
 
-/** What was said or failed in a lesson, and at which minute. */
+/** A message or fault in a lesson plan, with the minute at which it occurs. */
 export type LessonStep =
   | { readonly minute: number; readonly say: string }
   | { readonly minute: number; readonly fault: FaultKind; readonly target: FaultTarget };
 
-/** The steps of a lesson without those that were taken back: what was done at once stands at the minute of the class at which it was. */
+/**
+ * Converts instructor commands to lesson steps, omitting canceled ones. An immediate command is scheduled at
+ * the time that had elapsed between the creation of the class and the command.
+ */
 export function stepsOf(orders: readonly Order[], created: number): readonly LessonStep[] {
   const withdrawn = withdrawnIn(orders);
   return orders.flatMap(({ n, at, given, do: command, say }): readonly LessonStep[] => {
@@ -20,10 +23,10 @@ export function stepsOf(orders: readonly Order[], created: number): readonly Les
   });
 }
 
-/** The orders of a class as a lesson. JSON is YAML, so each line is a step that can be read and changed by hand. */
+/** Formats instructor commands as a YAML lesson file, with one step per line for easy editing. */
 export function lessonOf(orders: readonly Order[], created: number): string {
   const lines = stepsOf(orders, created).map(
     (step) => `- ${JSON.stringify(step).replaceAll(/([,{])"(\w+)":/g, '$1 $2: ')}`,
   );
-  return `# A lesson of Cluster Room: what fails and what is said, by minutes of simulated time.\n${lines.join('\n')}\n`;
+  return `# Cluster Room lesson plan: faults and messages, scheduled in minutes of simulated time.\n${lines.join('\n')}\n`;
 }

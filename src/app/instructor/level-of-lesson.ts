@@ -14,7 +14,9 @@ function levelTarget(target: FaultTarget) {
   return { kind: target.kind, evs: target.evs, takes: `${target.takesMs}ms` };
 }
 
-/** A lesson's faults as a level plans them: each at its own second, on every seed. */
+/**
+ * Adds a lesson's faults to the text of `level.yaml`. Each occurs at a fixed time, regardless of the seed.
+ */
 export function plannedIn(level: string, steps: readonly LessonStep[]): string {
   const { faults } = (parseYaml(level, FILE).value ?? {}) as { readonly faults?: unknown };
   const before = Array.isArray(faults) ? (faults as readonly unknown[]) : [];
@@ -28,7 +30,7 @@ export function plannedIn(level: string, steps: readonly LessonStep[]): string {
   return editYaml(level, ['faults'], [...before, ...planned]);
 }
 
-/** Makes an own level of a lesson: a copy of its level in which the same things fail. Gives its id. */
+/** Creates a custom level by copying the lesson's level and adding its faults. Returns the new ID. */
 export async function levelOfLesson(
   services: Services,
   from: string,
@@ -36,7 +38,7 @@ export async function levelOfLesson(
 ): Promise<string> {
   const levelId = await createLevel(services, from);
   const files = await readOwnLevel(services.keeper, levelId);
-  if (files === null) throw new Error(`${levelId} was not kept`);
+  if (files === null) throw new Error(`Level ${levelId} could not be saved`);
   const next = { ...files, [FILE]: plannedIn(files[FILE] ?? '', steps) };
   await writeOwnLevel(services, levelId, next, ownLevelOf(await checkLevel(bytesOf(next), '')));
   return levelId;

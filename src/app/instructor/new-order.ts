@@ -2,13 +2,16 @@ import type { OrderBody } from '#classroom';
 import type { Refused } from '../api/ask-server.ts';
 import type { AskAsTrainer } from './trainer-link.ts';
 
-/** An order with a name of its own. On plain `http:` browsers have no `randomUUID`. */
+/** Adds a random ID to a command. `randomUUID` is not used because it is unavailable over plain HTTP. */
 export function newOrder(body: Omit<OrderBody, 'id'>): OrderBody {
   const drawn = crypto.getRandomValues(new Uint32Array(4));
   return { id: [...drawn].map((part) => part.toString(36)).join(''), ...body };
 }
 
-/** A way to give one desk orders, each of which comes to its number, or to null when it was refused. */
+/**
+ * Returns a function that sends a command to one desk. It resolves to the command's number, or to null on
+ * failure.
+ */
 export function orderTo(
   ask: AskAsTrainer,
   classId: string,

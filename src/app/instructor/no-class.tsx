@@ -4,7 +4,7 @@ import { errorText } from '../api/error-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 
-/** Stands in for a class that was deleted or cannot be read. */
+/** Shown when a class has been deleted or cannot be loaded. */
 export function NoClass({ problem }: { readonly problem: Refused | null }) {
   const { t } = useTranslation('class');
   return (

@@ -5,7 +5,7 @@ import { usePromise } from '../shell/use-promise.ts';
 import { classLevel } from './seat-runs.ts';
 import { useTrainerLink } from './trainer-link.ts';
 
-/** The titles of a level's objectives, in the trainer's language. */
+/** Returns a level's objective titles in the current language, by objective ID. */
 export function useObjectiveTitles(hash: string): Readonly<Record<string, string>> {
   const { i18n } = useTranslation();
   const ask = useTrainerLink();

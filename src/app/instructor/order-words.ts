@@ -4,7 +4,7 @@ import { describeCommand, targetName } from '#content';
 import type { FaultTarget } from '#domain';
 import { t as anyText, formatNumber, translate } from '#i18n';
 
-/** What a fault hits, by the name that stands in the room. */
+/** Returns a fault target's name as it appears in the rack room. */
 export function targetText(target: FaultTarget, t: TFunction<'class'>): string {
   if (target.kind === 'ownerOfEvs') return t('inject.owner');
   if (target.kind === 'ownerOfGroup') return t('inject.ownerOf', { group: target.group });
@@ -13,12 +13,12 @@ export function targetText(target: FaultTarget, t: TFunction<'class'>): string {
 
 const MS_PER_MINUTE = 60_000;
 
-/** When an order is carried out. */
+/** Describes when an instructor command is scheduled to run. */
 export function whenText({ at }: Order, t: TFunction<'class'>): string {
   return at === null ? t('plan.atOnce') : t('plan.at', { minute: formatNumber(at / MS_PER_MINUTE) });
 }
 
-/** What an order asks for, in words. */
+/** Returns a localized description of an instructor command. */
 export function orderText({ do: command, say, pace, lend }: Order, t: TFunction<'class'>): string {
   if (say !== undefined) return `“${say}”`;
   if (pace !== undefined)

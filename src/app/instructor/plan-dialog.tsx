@@ -19,7 +19,7 @@ import type { ClassNow } from './use-class.ts';
 
 type GiveOrders = (bodies: readonly Omit<OrderBody, 'id'>[]) => Promise<Refused | null>;
 
-/** Sends orders and lessons to the class, and tracks the outcome of the latest attempt. */
+/** Sends commands and lessons to the class, and tracks the outcome of the latest request. */
 function usePlanActions(now: ClassNow, onGive: GiveOrders) {
   const { t } = useTranslation('class');
   const ask = useTrainerLink();
@@ -42,7 +42,10 @@ function usePlanActions(now: ClassNow, onGive: GiveOrders) {
   return { ...outcome, give, load, take };
 }
 
-/** All orders of a class, how many desks have each, and the way to make a lesson of them or to take one over. */
+/**
+ * Lists a class's instructor commands and their delivery status, and lets the instructor save or load a
+ * lesson.
+ */
 export function PlanDialog(props: {
   readonly now: ClassNow;
   readonly orders: readonly Order[];
@@ -110,7 +113,7 @@ export function PlanDialog(props: {
   );
 }
 
-/** The ways in which a lesson is kept: as a file for another class, or as a level. */
+/** Buttons that save the lesson as a file or as a custom level. */
 function Saving({ now, orders }: { readonly now: ClassNow; readonly orders: readonly Order[] }) {
   const { t } = useTranslation('class');
   const services = useServices();

@@ -3,7 +3,7 @@ import { formatNumber } from '#i18n';
 import { ClassHead } from './class-head.tsx';
 import type { ClassNow } from './use-class.ts';
 
-/** The class as a whole, without a name: for the wall of the room. */
+/** Shows anonymous class totals for display on a projector. */
 export function Projector({ now }: { readonly now: ClassNow }) {
   const { t } = useTranslation('class');
   const rows = now.desks.flatMap(({ row }) => row ?? []);

@@ -5,7 +5,7 @@ import type { ClassNow } from './use-class.ts';
 
 const minutesOf = (ms: number): number => Math.floor(ms / 60_000);
 
-/** A cell that a spreadsheet shows as it is: what begins like a formula stays text. */
+/** Quotes a CSV cell, and escapes text that a spreadsheet would interpret as a formula. */
 export function cellOf(value: string | number): string {
   if (typeof value === 'number') return String(value);
   const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value;
@@ -53,13 +53,13 @@ export function resultsOf({ desks, clock }: ClassNow, t: TFunction<'class'>): st
   return tableText([columns.map((column) => t(`desk.col.${column}`)), ...lines]);
 }
 
-/** A table as a file for spreadsheets. The mark at its beginning tells them that it is UTF-8. */
+/** Formats rows as CSV. The byte order mark makes spreadsheets read it as UTF-8. */
 export function tableText(lines: readonly (readonly (string | number)[])[]): string {
-  // Spreadsheets take semicolons where a comma stands in numbers; numbers here are whole, so one form serves all.
+  // Locales with a decimal comma expect semicolons. All numbers here are integers, so one format serves every
+  // locale.
   return `\ufeff${lines.map((line) => line.map(cellOf).join(';')).join('\r\n')}\r\n`;
 }
 
-/** Hands the results to the trainer as a file. */
 export function downloadResults(now: ClassNow, t: TFunction<'class'>): void {
   downloadText(`${now.class.settings.title}.csv`, resultsOf(now, t));
 }

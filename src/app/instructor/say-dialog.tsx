@@ -4,7 +4,7 @@ import { LONGEST_TEXT } from '#classroom';
 import { t as anyText } from '#i18n';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 
-/** A word to some desks or all of them. */
+/** Sends a message to the selected desks or the whole class. */
 export function SayDialog(props: {
   readonly whom: string;
   readonly onSay: (text: string) => void;
@@ -21,7 +21,7 @@ export function SayDialog(props: {
       <form className="class-form" onSubmit={submit}>
         <p className="class-quiet">{props.whom}</p>
         <label htmlFor={id}>{t('say.text')}</label>
-        {/* biome-ignore lint/a11y/noAutofocus: the dialog is there for this field */}
+        {/* biome-ignore lint/a11y/noAutofocus: this is the dialog's only field */}
         <input id={id} name="text" required maxLength={LONGEST_TEXT} autoComplete="off" autoFocus />
         <div className="app-row app-dialog-actions">
           <button type="button" className="app-button" onClick={props.onClose}>

@@ -9,7 +9,7 @@ import { type Outage, outagesOf } from '../debrief/timeline-model.ts';
 import type { KeyboardState } from './keyboard.ts';
 import type { AskAsTrainer } from './trainer-link.ts';
 
-/** The log of a desk as the server has it. */
+/** The server's copy of a desk's log. */
 export interface SeatLog {
   readonly seat: Seat;
   readonly state:
@@ -20,7 +20,7 @@ export interface SeatLog {
   readonly entries: readonly LogEntry[];
 }
 
-/** A desk's run as a look back needs it. */
+/** The summary of a run that the class debrief shows. */
 export interface SeatRun {
   readonly id: string;
   readonly name: string;
@@ -32,7 +32,7 @@ export interface SeatRun {
 
 const levels = new Map<string, Promise<CompiledLevel | null>>();
 
-/** The level of a class as its server has it, fetched once. */
+/** Fetches a class's level from the server and caches it. */
 export function classLevel(ask: AskAsTrainer, hash: string): Promise<CompiledLevel | null> {
   const known =
     levels.get(hash) ??
@@ -70,7 +70,7 @@ export async function liveSeat(
     : err({ code: 'notReplayable', detail: '' });
 }
 
-/** What a look back at the whole class shows of one desk. */
+/** Replays a trainee's current attempt and summarizes it. Returns null if it cannot be loaded. */
 export async function readSeatRun(ask: AskAsTrainer, seatId: string): Promise<SeatRun | null> {
   const lived = await liveSeat(ask, seatId);
   if (!lived.ok) return null;

@@ -2,14 +2,14 @@ import { createContext, useContext } from 'react';
 import type { Result } from '#kernel';
 import { askServer, type Refused } from '../api/ask-server.ts';
 
-/** The trainer's way to the class server. */
+/** Sends an authenticated request to the class server's instructor API. */
 export type AskAsTrainer = <T>(
   method: 'GET' | 'POST' | 'DELETE',
   path: string,
   body?: unknown,
 ) => Promise<Result<T, Refused>>;
 
-/** @param onLoggedOff is called when the password is asked for again */
+/** @param onSignedOut called when the server rejects the token and the instructor must sign in again */
 export function trainerLink(token: string, onLoggedOff: () => void): AskAsTrainer {
   return async <T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown) => {
     const answer = await askServer<T>(method, `trainer/${path}`, { token, body });
@@ -20,11 +20,10 @@ export function trainerLink(token: string, onLoggedOff: () => void): AskAsTraine
 
 const LinkContext = createContext<AskAsTrainer | null>(null);
 
-/** Hands the way to the server to the trainer's pages. */
 export const TrainerLinkProvider = LinkContext.Provider;
 
 export function useTrainerLink(): AskAsTrainer {
   const link = useContext(LinkContext);
-  if (link === null) throw new Error('The trainer has not logged on');
+  if (link === null) throw new Error('useInstructorApi requires an InstructorApiProvider');
   return link;
 }

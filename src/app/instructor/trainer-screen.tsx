@@ -14,7 +14,7 @@ import './trainer.css';
 
 const KEY = 'trainer';
 
-/** The trainer's desk: behind his password, all classes or the one that is open. */
+/** The instructor dashboard. After sign-in, it shows the class list or the selected class. */
 export function TrainerScreen({
   classId,
   view,

@@ -18,7 +18,7 @@ import '../debrief/debrief.css';
 
 const STEP_MS = 1000;
 
-/** Two runs of a class at the same instant: what was done in each, and what became of the cluster. */
+/** Compares the event logs and cluster states of two runs at the same simulated time. */
 export function TwoRuns(props: {
   readonly runs: readonly SeatRun[];
   readonly nameOf: (run: SeatRun) => string;

@@ -3,20 +3,20 @@ import type { ClassRecord, DeskOverview } from '#classroom';
 import type { Refused } from '../api/ask-server.ts';
 import { useTrainerLink } from './trainer-link.ts';
 
-/** A class as the server has found it. */
+/** The server's current view of a class and its desks. */
 export interface ClassNow {
   readonly class: ClassRecord;
   readonly desks: readonly DeskOverview[];
-  /** The server's wall-clock ms. */
+  /** The server's wall-clock time in ms. */
   readonly clock: number;
 }
 
 const LOOK_EVERY_MS = 1000;
 
 /**
- * Follows a class. What was seen last stays while the line is down, with the reason beside it.
+ * Loads a class. If a request fails, the last data is returned along with the error.
  *
- * @param isLive false: one look is enough
+ * @param isLive whether to keep polling after the first successful request
  */
 export function useClass(
   classId: string,

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { Order } from '#classroom';
 import { useTrainerLink } from './trainer-link.ts';
 
-/** The orders of a class; `look` asks for them again. */
+/** Fetches a class's instructor commands. `look` reloads them. */
 export function useOrders(classId: string): { readonly orders: readonly Order[]; readonly look: () => void } {
   const ask = useTrainerLink();
   const [orders, setOrders] = useState<readonly Order[]>([]);

@@ -65,7 +65,7 @@ async function adoptLegacyStore(legacy: Keeper, store: Keeper, line: LmsLine, of
   if (isOwn) await store.write(SYNC_KEY, await readSyncState(legacy));
 }
 
-/** Whether the store has served only this attempt, or has a run or an exam sitting in common with it. */
+/** Whether the store has served only this attempt, or has a run or an exam attempt in common with it. */
 async function belongsTo(legacy: Keeper, suspendData: string): Promise<boolean> {
   const { writer, taken } = await readSyncState(legacy);
   if (taken === '' && writer === readKept(suspendData).writer) return true;

@@ -6,18 +6,18 @@ import { homeOfPackage, isInPackage } from './lms-package.ts';
 
 declare global {
   interface Window {
-    /** The store that a package for learning platforms gives the game; elsewhere there is none. */
+    /** The store that a SCORM package provides to the game. Undefined outside a package. */
     clusterRoomKeeper?: Promise<Keeper>;
   }
 }
 
 /*
- * The first script of a package (`src/cli/scorm`), before that of the game. It must not wait for anything: the game begins
- * right after it.
+ * This is the first script in a SCORM package (`src/cli/scorm`). It must not await anything, because the
+ * game's script runs immediately after it.
  */
 const of = JSON.parse(document.documentElement.dataset['lms'] ?? '') as LmsPackage;
 
-/** Leads back whoever leaves the package. */
+/** Redirects to the package's start page if the current route is outside the package. */
 function stayInside(): void {
   if (!isInPackage(of, location.hash)) location.replace(homeOfPackage(of));
 }
@@ -26,7 +26,7 @@ stayInside();
 window.addEventListener('hashchange', stayInside);
 window.clusterRoomKeeper = openLink(of);
 
-// By then the texts can be asked for.
+// The first `languageChanged` event signals that translations can be loaded.
 const stopWaiting = () => i18n.off('languageChanged', showStrip);
 async function showStrip(): Promise<void> {
   stopWaiting();

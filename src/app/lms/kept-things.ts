@@ -5,19 +5,19 @@ import { parseProgress, progressIn } from '../progress/progress.ts';
 import type { Keeper } from '../store/keeper.ts';
 import type { RunRecord } from '../store/runs.ts';
 
-/** What goes to the learning platform of all that the game keeps. */
+/** Matches the storage keys that are synced to the LMS. */
 const TRAVELS = /^(?:settings|progress|exam:.*|(?:run|exam-room):.*)$/;
 const RUN = /^(?:run|exam-room):/;
 
 interface Thing {
   readonly value: unknown;
-  /** Changes when something was done, and not while time passes. */
+  /** A fingerprint that changes when the trainee acts, but not when time merely advances. */
   readonly deeds: string;
-  /** Null: it cannot be made short. */
+  /** The cached packed value, or null if the value cannot be packed. */
   packed?: string | null;
 }
 
-/** What the game keeps in a package, as the learning platform gets it. */
+/** The saved records that are synced to the LMS, and the result that is derived from them. */
 export class KeptThings {
   private readonly things = new Map<string, Thing>();
 
@@ -31,7 +31,7 @@ export class KeptThings {
     return things;
   }
 
-  /** Notes what is kept now; true when something was done. */
+  /** Updates a record. Returns true if anything other than the elapsed time has changed. */
   note(key: string, value: unknown): boolean {
     if (!TRAVELS.test(key)) return false;
     this.unreadable.delete(key);
@@ -54,7 +54,7 @@ export class KeptThings {
     };
   }
 
-  /** How far somebody has come in the package. */
+  /** Returns the learner's grade and status for the package. */
   standing({ levels, exam }: LmsPackage): Standing {
     if (exam !== null) return examStanding(this.things.get(`exam:${exam}`)?.value);
     const progress = parseProgress(this.things.get('progress')?.value);

@@ -2,8 +2,8 @@ import type { Followed } from '../store/external-store.ts';
 import type { Keeper } from '../store/keeper.ts';
 
 /**
- * The browser's store as a package uses it. All packages of a learning platform share one store, and so do people who share
- * a computer: `place` keeps them apart. `onKept` hears of each change as soon as it is kept.
+ * Wraps a store and prefixes its keys. This separates the packages in one LMS, and the learners on one
+ * computer, which all share the same browser storage. `onSaved` is called after each write.
  */
 export function lmsKeeper(
   browser: Keeper,

@@ -7,7 +7,10 @@ import { lmsKeeper } from './lms-keeper.ts';
 import { type LmsNews, lmsNews, tellNews } from './lms-news.ts';
 import { importSuspendData } from './suspend-data.ts';
 
-/** While time passes and nothing is done, this is as much as another computer can lack. */
+/**
+ * The sync interval while only time is advancing. It limits how much is lost when resuming on another
+ * computer.
+ */
 const SEND_EVERY_MS = 30_000;
 const CHECK_TIMEOUT_MS = 10_000;
 
@@ -85,14 +88,14 @@ function browserHost(onNews: () => void): Host {
   };
 }
 
-/** The page may go at any time, and the network may come back. */
+/** Syncs when the page is hidden or the network returns, and ends the session when the page unloads. */
 function watchPage(line: LmsLine, send: () => void): void {
   window.addEventListener('online', () => line.tryAgain());
   document.addEventListener('visibilitychange', () => {
     if (document.hidden) send();
   });
   window.addEventListener('pagehide', () => line.close());
-  // After the goodbye the platform takes nothing more from this page.
+  // A page restored from the back/forward cache has already ended its SCORM session, so it must reload.
   window.addEventListener('pageshow', ({ persisted }) => {
     if (persisted) location.reload();
   });

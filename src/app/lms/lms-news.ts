@@ -1,17 +1,16 @@
 import { createStore } from '../store/external-store.ts';
 
-/** What the trainee should know of the line to the learning platform. */
+/** The LMS connection status that is shown to the trainee. */
 export interface LmsNews {
   readonly line: 'none' | 'ungraded' | 'sending' | 'arrived' | 'waiting';
-  /** The run does not fit into what the platform keeps. */
+  /** Whether the run is too large for the LMS to store. */
   readonly isLong: boolean;
-  /** The run of an earlier visit cannot go on. */
+  /** Whether a run from an earlier visit cannot be resumed. */
   readonly isForeign: boolean;
 }
 
 export const lmsNews = createStore<LmsNews>({ line: 'arrived', isLong: false, isForeign: false });
 
-/** Changes some of it. */
 export const tellNews = (change: Partial<LmsNews>): void => {
   const now = lmsNews.get();
   const next = { ...now, ...change };

@@ -1,7 +1,7 @@
 import type { LmsPackage } from '#lms';
 import { hrefOf } from '../routes/route.ts';
 
-/** The page of a package's start. */
+/** Returns the URL fragment of a package's start page. */
 export function homeOfPackage({ levels: [first = '', ...others], exam }: LmsPackage): string {
   if (exam !== null) return hrefOf({ screen: 'practice', path: [exam] });
   return hrefOf(
@@ -9,7 +9,7 @@ export function homeOfPackage({ levels: [first = '', ...others], exam }: LmsPack
   );
 }
 
-/** Whether an address leads to something of the package. */
+/** Whether a URL fragment points to a page that the package includes. */
 export function isInPackage({ levels, exam }: LmsPackage, hash: string): boolean {
   const [screen = '', id = ''] = hash.replace(/^#\//, '').split(/[/?]/);
   if (screen === 'settings') return true;

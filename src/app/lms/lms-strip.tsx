@@ -4,7 +4,7 @@ import { useStore } from '../store/external-store.ts';
 import { lmsNews } from './lms-news.ts';
 import './lms.css';
 
-/** A line above the game that says whether the learning platform has the result. */
+/** Shows whether the LMS has received the result. */
 function LmsStrip() {
   const { t } = useTranslation('lms');
   const { line, isLong, isForeign } = useStore(lmsNews);
@@ -17,7 +17,7 @@ function LmsStrip() {
   );
 }
 
-/** Puts the line above the game, which gets the rest of the page. */
+/** Inserts the status bar above the game, which fills the remaining height. */
 export function mountStrip(): void {
   const place = document.createElement('div');
   place.className = 'lms-strip';

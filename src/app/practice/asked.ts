@@ -1,23 +1,25 @@
 import type { Answer } from '#exam';
 import type { Route } from '../routes/route.ts';
 
-/** A question as its address tells it: a reload, or who comes back from its room, finds it as it was. */
+/**
+ * A practice question's state. It is stored in the URL so that it survives a reload or a visit to the
+ * sandbox.
+ */
 export interface Asked {
   readonly id: string;
-  /** Decides the order of the options; null: not drawn yet. */
+  /** Determines the order of the options. Null until a seed has been drawn. */
   readonly seed: number | null;
-  /** Empty before it is answered. */
+  /** Empty until the question is answered. */
   readonly answer: Answer;
-  /** What is being practised; null: everything. */
+  /** The exam objective being practiced, or null for all objectives. */
   readonly objective: string | null;
 }
 
-/** What the path begins with; no exam is called so. */
+/** The first path segment. It must not be used as an exam ID. */
 const WORD = 'question';
-/** Stands for what is not there yet; no option is called so. */
+/** A placeholder for a missing value. It is not a valid option ID. */
 const NONE = '_';
 
-/** The address of a question. */
 export const routeOfAsked = ({ id, seed, answer, objective }: Asked): Route => ({
   screen: 'practice',
   path: [
@@ -29,10 +31,10 @@ export const routeOfAsked = ({ id, seed, answer, objective }: Asked): Route => (
   ],
 });
 
-/** Whether an address is one of questions, and not of an exam. */
+/** Whether a path leads to practice questions rather than to an exam. */
 export const isOfQuestions = ([word = WORD]: readonly string[]): boolean => word === WORD;
 
-/** The question of an address; null where it tells of none. */
+/** Returns null if the path does not identify a question. */
 export function askedIn(path: readonly string[]): Asked | null {
   const [word, id, seed = NONE, answer = NONE, objective = null] = path as readonly (string | undefined)[];
   if (word !== WORD || id === undefined) return null;

@@ -6,14 +6,14 @@ import { Question } from '../questions/question.tsx';
 interface PracticeQuestionProps {
   readonly item: PracticeItem;
   readonly seed: number;
-  /** What was answered; empty before. */
+  /** The submitted answer, or an empty list if there is none yet. */
   readonly answered: Answer;
   readonly onAnswer: (answer: Answer) => void;
   readonly onNext: () => void;
   readonly onEnd: () => void;
 }
 
-/** A question to practise, and after the answer what each option would have meant. */
+/** Shows a practice question and, after it is answered, the explanation for each option. */
 export function PracticeQuestion(props: PracticeQuestionProps) {
   const { t } = useTranslation('practice');
   const { item, seed, answered, onAnswer, onNext, onEnd } = props;
@@ -22,7 +22,7 @@ export function PracticeQuestion(props: PracticeQuestionProps) {
   const answer = isAnswered ? answered : chosen;
   const heading = useRef<HTMLHeadingElement>(null);
   const button = useRef<HTMLButtonElement>(null);
-  // The next press of Enter is always the next thing to do.
+  // Move focus so that the trainee can continue by pressing Enter.
   useEffect(() => {
     if (isAnswered) button.current?.focus();
     else heading.current?.focus();

@@ -18,7 +18,7 @@ import { type Asked, askedIn, isOfQuestions, routeOfAsked } from './asked.ts';
 import { PracticeQuestion } from './practice-question.tsx';
 import './practice.css';
 
-/** Questions, and the exams that draw from them. */
+/** Routes to the practice questions or to an exam. */
 export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
   const [examId = '', ...page] = path;
   return isOfQuestions(path) ? (
@@ -28,7 +28,7 @@ export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
   );
 }
 
-/** Questions on clusters, one after the other: what was wrong comes back soon, what was right later. */
+/** Presents questions by spaced repetition. Missed questions return sooner than correctly answered ones. */
 function Questions({ asked }: { readonly asked: Asked | null }) {
   const { keeper } = useServices();
   const learnt = usePromise(() => share(keeper, 'practice', parseLearnt), 'practice');
@@ -103,7 +103,7 @@ function Practice({ store, asked }: { readonly store: Shared<Learnt>; readonly a
   );
 }
 
-/** What a candidate has to learn elsewhere. */
+/** Lists the exam topics that candidates must study elsewhere. */
 function Outside() {
   const { t, i18n } = useTranslation('practice');
   return (
@@ -121,7 +121,7 @@ function Outside() {
   );
 }
 
-/** An objective with how one stands in it. */
+/** Shows an exam objective and the trainee's progress in it. */
 function Row(props: {
   readonly name: string;
   readonly exam: string;

@@ -2,7 +2,7 @@ import { type Card, createEmptyCard, fsrs, Rating, State } from 'ts-fsrs';
 import type { PracticeItem } from '#exam';
 import { isRecord } from '../store/parse.ts';
 
-/** What the player has answered, by question. */
+/** The trainee's spaced-repetition cards, one for each question or level that they have attempted. */
 export interface Learnt {
   readonly version: 1;
   readonly cards: Readonly<Record<string, Card>>;
@@ -10,7 +10,10 @@ export interface Learnt {
 
 const schedule = fsrs();
 
-/** Reads what is kept, of any age or origin; a question whose card makes no sense is new again. */
+/**
+ * Parses a stored schedule from any release or source. A question with an unrecoverable card is treated as
+ * new.
+ */
 export function parseLearnt(value: unknown): Learnt {
   const cards = isRecord(value) && isRecord(value['cards']) ? value['cards'] : {};
   const sound = Object.entries(cards).filter(
@@ -41,7 +44,9 @@ function repaired(card: Card): Card {
   };
 }
 
-/** Enters an answer: what was wrong comes back soon, what was right later and later. */
+/**
+ * Records an answer. A wrong answer makes the card due soon, and each correct answer lengthens the interval.
+ */
 export function withAnswer(learnt: Learnt, id: string, isRight: boolean, now: Date): Learnt {
   const stored: Card = learnt.cards[id] ?? createEmptyCard(now);
   // FSRS is undefined for negative elapsed time. If the clock was set back, no time has elapsed.
@@ -50,14 +55,14 @@ export function withAnswer(learnt: Learnt, id: string, isRight: boolean, now: Da
   return { version: 1, cards: { ...learnt.cards, [id]: card } };
 }
 
-/** How a player stands with some questions. */
+/** A set of questions divided into due and new ones. `known` counts those that are not due yet. */
 export interface Standing {
   readonly due: readonly PracticeItem[];
   readonly fresh: readonly PracticeItem[];
   readonly known: number;
 }
 
-/** What is due, the longest due first, and what was never asked, in the order of its files. */
+/** Returns the due questions, most overdue first, and the new questions in file order. */
 export function standingOf(items: readonly PracticeItem[], { cards }: Learnt, now: Date): Standing {
   const dueOf = ({ id }: PracticeItem) => new Date(cards[id]?.due ?? now).getTime();
   const asked = items.filter(({ id }) => cards[id] !== undefined);

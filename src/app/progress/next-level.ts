@@ -2,31 +2,34 @@ import type { LevelIndexEntry } from 'virtual:levels';
 import type { Skill } from '#levels';
 import { type Progress, progressIn } from './progress.ts';
 
-/** A level that is recommended, and why. */
+/** A recommended level and the reason for recommending it. */
 export interface NextLevel {
   readonly id: string;
   readonly why:
     | { readonly kind: 'first' }
-    /** It was lost a moment ago. */
+    /** The trainee has just failed this level. */
     | { readonly kind: 'lost' }
-    /** It builds on a level that is won; `skill` is new to the player. */
+    /** The level builds on the completed level `after` and introduces `skill`. */
     | { readonly kind: 'ready'; readonly after: string | null; readonly skill: Skill | null }
-    /** Another level builds on it, and so far it has brought bronze only. */
+    /** The level is a prerequisite of `before`, and the trainee has earned only bronze in it. */
     | { readonly kind: 'firmer'; readonly before: string }
-    /** Everything is won; here a medal is still to be had. */
+    /** No levels remain to be completed, but a better medal is available in this one. */
     | { readonly kind: 'medal' };
 }
 
 type Entry = Pick<LevelIndexEntry, 'id' | 'course'>;
 
-/** The one level to play next: the first of the course that is not won and for which all is there. Null when all are won with gold. */
+/**
+ * Recommends a level, normally the first incomplete one whose prerequisites are met. Returns null if every
+ * level has a gold medal.
+ */
 export function nextLevel(levels: readonly Entry[], progress: Progress): NextLevel | null {
   const isWon = ({ id }: { readonly id: string }): boolean => progressIn(progress, id).wins > 0;
   const won = levels.filter(isWon);
   const known = new Set(levels.map(({ id }) => id));
   const before = ({ course }: Entry): readonly string[] =>
     (course?.buildsOn ?? []).filter((id) => known.has(id));
-  // Whoever has won what builds on a level has no need of it.
+  // Skip the prerequisites of levels that have already been completed.
   const outgrown = new Set(won.flatMap(before));
   const isPast = ({ id }: { readonly id: string }): boolean => isWon({ id }) || outgrown.has(id);
   const open = levels.filter((level) => !isPast(level));

@@ -3,18 +3,17 @@ import { parseHints, parseJoined, type RunRecord } from '../store/runs.ts';
 import { parseSettings, type Settings } from '../store/settings.ts';
 import { type Progress, parseProgress } from './progress.ts';
 
-/** Everything the game keeps, as one file that a player can carry to another browser. */
+/** An export of the trainee's settings, progress, runs and custom levels, for transfer to another browser. */
 export interface ProgressFile {
   readonly format: 'cluster-room-progress';
   readonly version: 1;
   readonly settings: Settings;
   readonly progress: Progress;
   readonly runs: readonly RunRecord[];
-  /** The files of own levels by name; a file of an earlier release has none. */
+  /** Each custom level's files, by name. Exports from earlier releases have no levels. */
   readonly levels: readonly Readonly<Record<string, string>>[];
 }
 
-/** Puts a file together. */
 export function makeProgressFile(
   settings: Settings,
   progress: Progress,
@@ -24,12 +23,12 @@ export function makeProgressFile(
   return { format: 'cluster-room-progress', version: 1, settings, progress, runs, levels };
 }
 
-/** Whether a value says that it is a file of progress (and not a saved run). */
+/** Whether a value's `format` field identifies it as a progress file rather than a save. */
 export function isProgressFile(value: unknown): boolean {
   return isRecord(value) && value['format'] === 'cluster-room-progress';
 }
 
-/** Reads a file of progress; null when its version is none of ours. Runs are checked when they are opened. */
+/** Returns null if the version is not supported. Runs are validated later, when they are opened. */
 export function parseProgressFile(value: unknown): ProgressFile | null {
   if (!isRecord(value) || value['version'] !== 1) return null;
   const runs = Array.isArray(value['runs']) ? value['runs'] : [];

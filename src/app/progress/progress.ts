@@ -1,33 +1,32 @@
 import type { Medal, ScoreReport } from '#domain';
 import { isRecord } from '../store/parse.ts';
 
-/** How far the player has come in one level. */
+/** The trainee's best result and run counts for one level. */
 export interface LevelProgress {
   readonly medal: Medal;
-  /** User-milliseconds lost in the best won run; null before the first win. */
+  /** The lowest downtime of any successful run, in user-milliseconds. Null until the level is completed. */
   readonly bestLostUserMs: number | null;
   readonly runs: number;
   readonly wins: number;
 }
 
-/** How far the player has come, by level id. */
+/** The trainee's progress, by level ID. */
 export interface Progress {
   readonly version: 1;
   readonly levels: Readonly<Record<string, LevelProgress>>;
 }
 
-/** Nothing played yet. */
 export const noProgress: Progress = { version: 1, levels: {} };
 
 const noLevelProgress: LevelProgress = { medal: 'none', bestLostUserMs: null, runs: 0, wins: 0 };
 const medals: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
 
-/** The progress in one level; zeros when it was never finished. */
+/** Returns a level's progress, or empty progress if no run has finished. */
 export function progressIn(progress: Progress, levelId: string): LevelProgress {
   return progress.levels[levelId] ?? noLevelProgress;
 }
 
-/** Adds a finished run. A worse run never takes a medal away. */
+/** Records a finished run. A worse run never replaces a better medal. */
 export function withRun(progress: Progress, levelId: string, report: ScoreReport): Progress {
   const before = progressIn(progress, levelId);
   const won = report.outcome === 'won';
@@ -41,7 +40,7 @@ export function withRun(progress: Progress, levelId: string, report: ScoreReport
   return { version: 1, levels: { ...progress.levels, [levelId]: after } };
 }
 
-/** Reads progress of any age or origin; levels that make no sense are left out. */
+/** Parses stored progress from any release or source, discarding invalid entries. */
 export function parseProgress(value: unknown): Progress {
   if (!isRecord(value) || !isRecord(value['levels'])) return noProgress;
   const levels: Record<string, LevelProgress> = {};
@@ -52,7 +51,7 @@ export function parseProgress(value: unknown): Progress {
   return { version: 1, levels };
 }
 
-/** The better of two accounts, level by level: what an import may add but never take away. */
+/** Keeps the better result for each level, so that an import never removes progress. */
 export function mergeProgress(mine: Progress, theirs: Progress): Progress {
   const levels: Record<string, LevelProgress> = { ...mine.levels };
   for (const [levelId, their] of Object.entries(theirs.levels)) {

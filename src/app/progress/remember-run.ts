@@ -4,7 +4,7 @@ import { share } from '../store/shared.ts';
 import { parseLearnt, withAnswer } from './learnt.ts';
 import { cardOf } from './skills.ts';
 
-/** Plans when a level is to be played again: what went well is due later than what did not. */
+/** Schedules a level for review. A gold or silver medal results in a longer interval. */
 export async function rememberRun(
   { keeper }: { readonly keeper: Keeper },
   levelId: string,

@@ -6,21 +6,21 @@ import { type Progress, progressIn } from './progress.ts';
 
 type Entry = Pick<LevelIndexEntry, 'id' | 'course'>;
 
-/** How a player stands in something that levels train. */
+/** The trainee's progress in the levels that teach one skill. */
 export interface SkillStanding {
   readonly skill: Skill;
   readonly won: number;
   readonly levels: number;
-  /** Levels that are to be played again, the longest due first. */
+  /** The IDs of the levels that are due for review, most overdue first. */
   readonly due: readonly string[];
-  /** Where to go on with it. */
+  /** The ID of the level to play next for this skill. */
   readonly next: string;
 }
 
-/** Under this name a level has its card among those of the questions. */
+/** Returns a level's key in the review schedule. The prefix separates it from question IDs. */
 export const cardOf = (levelId: string): string => `level:${levelId}`;
 
-/** Levels that were won some time ago and are to be played again, the longest due first. */
+/** Returns the IDs of the levels that are due for review, most overdue first. */
 export function dueLevels(levels: readonly Entry[], { cards }: Learnt, now: Date): readonly string[] {
   return levels
     .flatMap(({ id }) => {
@@ -32,7 +32,7 @@ export function dueLevels(levels: readonly Entry[], { cards }: Learnt, now: Date
     .map(({ id }) => id);
 }
 
-/** Every skill in the order in which the course comes to it. */
+/** Returns the progress in each skill, in the order in which the course introduces them. */
 export function standings(
   levels: readonly Entry[],
   progress: Progress,
@@ -50,7 +50,7 @@ export function standings(
   });
 }
 
-/** What to do today: a level that is due again, else the next one of the course. */
+/** Returns a level that is due for review or, if there is none, the next level in the course. */
 export function todaysLevel(
   levels: readonly Entry[],
   progress: Progress,

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Story } from '#exam';
 
-/** What a case study tells. It can be folded away. */
+/** A collapsible panel with a case study's background text. */
 export function CaseStory({ story, isOpen }: { readonly story: Story; readonly isOpen: boolean }) {
   const { t } = useTranslation('practice');
   return (

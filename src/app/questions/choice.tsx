@@ -6,13 +6,16 @@ export interface OptionProps {
   readonly option: PracticeItem['options'][number];
   readonly text: ItemText | undefined;
   readonly answer: Answer;
-  /** Without it the answer stands. */
+  /** If undefined, the answer is read-only. */
   readonly onAnswer: ((answer: Answer) => void) | undefined;
-  /** Whether it is told what is right, and why. */
+  /** Whether to show the correct answer and the explanation. */
   readonly isExplained: boolean;
 }
 
-/** An option to be chosen, with its place where an order is asked for; once it may be told, with what the engine says to it. */
+/**
+ * A selectable answer option. It shows its position in a sequence question, and its explanation during
+ * review.
+ */
 export function Choice(props: OptionProps & { readonly name: string }) {
   const { t } = useTranslation('practice');
   const { item, option, text, answer, onAnswer, isExplained, name } = props;

@@ -2,7 +2,10 @@ import { useTranslation } from 'react-i18next';
 import { shuffled } from '#kernel';
 import type { OptionProps } from './choice.tsx';
 
-/** An option for which a partner is chosen; once it may be told, with the right one. */
+/**
+ * An option in a matching question, with a list of possible partners. During review, it shows the correct
+ * one.
+ */
 export function Pair(props: OptionProps & { readonly seed: number }) {
   const { t } = useTranslation('practice');
   const { item, option, text, answer, onAnswer, isExplained, seed } = props;

@@ -15,17 +15,17 @@ const HotArea = lazyView(async () => (await import('./hot-area/hot-area.tsx')).H
 interface QuestionProps {
   readonly item: PracticeItem;
   readonly answer: Answer;
-  /** Decides the order of the options: places are not to be learnt. */
+  /** Shuffles the options so that trainees cannot memorize their positions. */
   readonly seed: number;
-  /** Without it the answer stands. */
+  /** If omitted, the answer is read-only. */
   readonly onAnswer?: (answer: Answer) => void;
-  /** Whether it is told what is right, and why. */
+  /** Whether to show the correct answer and the explanations. */
   readonly isExplained: boolean;
-  /** A page with one question has it as its heading. */
+  /** If provided, the question text is rendered as the page's main heading. */
   readonly heading?: RefObject<HTMLHeadingElement | null>;
 }
 
-/** A question with its answer, wherever one is asked or looked back at. */
+/** Shows a question and its answer options in practice, exams and reviews. */
 export function Question({ item, answer, seed, onAnswer, isExplained, heading }: QuestionProps) {
   const { t, i18n } = useTranslation('practice');
   const text = textsFor(item.text, i18n.language);

@@ -4,7 +4,7 @@ import { type CompiledLevel, consoleIds, type LevelText } from '#levels';
 import type { Lab } from '#scenarios';
 import { restoreSession, type Session } from '#session';
 
-/** What was done in a room, and up to which instant. */
+/** A sandbox's command log and the simulated time that it has reached. */
 export interface Lived {
   readonly at: number;
   readonly log: readonly Envelope<Command>[];
@@ -12,7 +12,10 @@ export interface Lived {
 
 const DAY_MS = 86_400_000;
 
-/** A run that begins in the state of a lab, and asks for nothing; with what was done in it before. `titles`: by language. */
+/**
+ * Creates a session without objectives from a prepared simulation state, and replays any earlier progress.
+ * `titles` is keyed by language.
+ */
 export function trialSession(
   id: string,
   { stage, setup }: Lab,
@@ -38,7 +41,7 @@ export function trialSession(
   try {
     return begin(lived ?? anew);
   } catch {
-    // What cannot be lived through was not written here.
+    // If the stored log cannot be replayed, discard it and start over.
     return begin(anew);
   }
 }

@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { usePromise } from '../shell/use-promise.ts';
 
-/** The question whose room was entered last: a page with many of them is left and found again there. */
+/** The ID of the question whose sandbox was opened last, so that focus can return to its link. */
 let left: string | null = null;
 
-/** The way into a room in which all is as in the question; none for questions that somebody else has written. */
+/** Links to a sandbox in the question's starting state. Renders nothing for custom questions. */
 export function TryIt({ id }: { readonly id: string }) {
   const { t } = useTranslation('practice');
   const link = useRef<HTMLAnchorElement>(null);
@@ -17,7 +17,7 @@ export function TryIt({ id }: { readonly id: string }) {
   useEffect(() => {
     if (hasRoom !== true || left !== id) return;
     left = null;
-    // A page with one question has the focus where it goes on.
+    // On a single-question page, leave focus on the button that continues to the next question.
     if (document.activeElement?.matches('[type=submit]') !== true) link.current?.focus();
   }, [hasRoom, id]);
   if (hasRoom !== true) return null;

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 
-/** A line of what can be done in the room, with the button that does it. */
+/** A suggested action and a button that performs it. */
 export function Deed({ words, onDo }: { readonly words: string; readonly onDo: () => void }) {
   const { t } = useTranslation('practice');
   return (

@@ -13,26 +13,29 @@ import { type Lived, trialSession } from '../questions/trial-session.ts';
 import type { Route } from '../routes/route.ts';
 import type { Services } from '../services/services.ts';
 
-/** A room in which something is tried, and the lab that it was built as. */
+/** An unscored game for experimenting, and the simulation setup from which it was created. */
 export interface Trial {
   readonly game: Game;
-  /** What tells of it: a question, or a page of the handbook. */
+  /** The question or handbook page that the sandbox illustrates. */
   readonly about: { readonly question: GivenRoom } | { readonly page: HandbookPage };
   readonly lab: Lab;
 }
 
-/** What was done so far. It belongs to the tab: a reload finds it, and nobody else. */
+/** Progress is kept in session storage, so it survives a reload but is not shared with other tabs. */
 interface Kept extends Lived {
-  /** Of the state and the rules with which it was done. */
+  /** A hash of the starting state and the rules version. */
   readonly key: string;
 }
 
 const KEY = 'cluster-room:try';
 
-/** Who may still write down what is done: who left has nothing to keep. */
+/** Identifies the active sandbox, so that one that has been closed cannot save its progress. */
 let open: object | null = null;
 
-/** Builds a state that a data file gives, and enters it; after a reload as it was left. Null where there is none of this name. */
+/**
+ * Opens the sandbox for a question or handbook page, restoring its progress after a reload. Returns null if
+ * the name is unknown.
+ */
 export async function enterTrial(
   services: Services,
   home: Extract<Route, { screen: 'try' }>,
@@ -63,7 +66,7 @@ export async function enterTrial(
   return { game, about, lab };
 }
 
-/** Forgets what was done: the next to come finds the state as it is given. */
+/** Discards the progress, so that the next visit starts from the initial state. */
 export function leaveTrial(): void {
   open = null;
   writeKept(null);
@@ -103,6 +106,6 @@ function writeKept(kept: Kept | null): void {
     if (kept === null) sessionStorage.removeItem(KEY);
     else sessionStorage.setItem(KEY, JSON.stringify(kept));
   } catch {
-    // A browser that keeps nothing lets one try all the same.
+    // The sandbox still works if storage is unavailable.
   }
 }

@@ -6,7 +6,10 @@ import { stageOf } from '#session';
 import { notify } from '../rack-room/notices.ts';
 import type { Trial } from './enter-trial.ts';
 
-/** The room as a lab: steps are done in it as the trainee where he could do them himself, and refusals are shown. */
+/**
+ * Lets scenario steps run in the sandbox's game. Commands are issued as the trainee where permitted, and
+ * rejections are shown as notifications.
+ */
 export function liveLab({ game, lab }: Trial): Lab {
   const stage = stageOf(game.session, ({ type }) => (mayGive('trainee:1', type) ? 'trainee:1' : 'script'));
   const told = {

@@ -8,7 +8,7 @@ import { Deed } from './deed.tsx';
 import type { Trial } from './enter-trial.ts';
 import { liveLab } from './live-lab.ts';
 
-/** Beside the room of a page of the handbook: how it stands, and what to do there. */
+/** The side panel of a handbook sandbox. It describes the starting state and suggests actions. */
 export function PagePanel({ trial, page }: { readonly trial: Trial; readonly page: HandbookPage }) {
   const { t } = useTranslation('handbook');
   const lines = t(`room.${page.room}.acts`).split('\n');

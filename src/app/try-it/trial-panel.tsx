@@ -11,7 +11,10 @@ import type { Trial } from './enter-trial.ts';
 import { liveLab } from './live-lab.ts';
 import './try.css';
 
-/** The question beside its room: what happens in it, step by step, and what could be done. Each can be had by a press. */
+/**
+ * The side panel of a question's sandbox. It lists the question's steps and options, each with a button that
+ * runs it.
+ */
 export function TrialPanel({
   trial,
   room,
@@ -70,7 +73,7 @@ function play(trial: Trial, steps: readonly Step[]): void {
 
 type Words = ReturnType<typeof useTranslation<'practice'>>['t'];
 
-/** A step as people say it; empty for what is only looked at. */
+/** Returns a localized description of a step, or an empty string if the step only checks something. */
 function wordsOf(step: Step, commands: readonly Command[], t: Words): string {
   const { run, wait, within, always, never, create, at, clock } = step;
   if (run !== undefined)

@@ -12,11 +12,11 @@ import { TrialPanel } from './trial-panel.tsx';
 
 interface TryProps {
   readonly room: string;
-  /** The address of the page that tells of this state. */
+  /** The URL of the page that linked to this sandbox. */
   readonly back: string | null;
 }
 
-/** A room in the state that a page tells of: everything can be done there, and nothing counts. */
+/** An unscored rack room in the state that a question or handbook page describes. */
 export function TryScreen({ room, back }: TryProps) {
   const { t } = useTranslation('practice');
   const services = useServices();

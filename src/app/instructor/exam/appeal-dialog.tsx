@@ -11,7 +11,7 @@ import { usePromise } from '../../shell/use-promise.ts';
 import { useTrainerLink } from '../trainer-link.ts';
 import { RoomFacts } from './room-facts.tsx';
 
-/** An appeal with the task as it was answered, what the engine says of it, and the trainer's answer. */
+/** Shows an appeal with the candidate's answer and the simulator's result, and lets the instructor reply. */
 export function AppealDialog(props: {
   readonly appeal: HeldOverview['appeals'][number];
   readonly name: string;
@@ -70,7 +70,7 @@ export function AppealDialog(props: {
   );
 }
 
-/** The task as the candidate has left it. */
+/** Shows the task as the candidate submitted it. */
 function TaskOf({ result, task: id }: { readonly result: HeldResult; readonly task: string }) {
   const { evidence, items } = result;
   const task = evidence.sitting.tasks.find((one) => one.id === id);
@@ -86,7 +86,7 @@ function TaskOf({ result, task: id }: { readonly result: HeldResult; readonly ta
   return <RoomFacts save={save} grade={evidence.result.rooms[id] ?? 0} />;
 }
 
-/** Has the engine play each answer, now. */
+/** Validates the answer key on request by running each option in the simulator. */
 function Proved({ id }: { readonly id: string }) {
   const { t } = useTranslation('class');
   const ask = useTrainerLink();

@@ -5,7 +5,7 @@ import { loadTexts } from '#i18n';
 import { lazyView } from '#ui';
 import type { useExam } from './use-exam.ts';
 
-/** Questions and rooms are shown with the texts of exams. */
+/** The dialog shows questions and labs, so it also needs the exam translations. */
 const AppealDialog = lazyView(async () => {
   const [{ AppealDialog: dialog }] = await Promise.all([
     import('./appeal-dialog.tsx'),
@@ -18,7 +18,7 @@ type Appeal = HeldOverview['appeals'][number];
 
 const keyOf = ({ seat, task }: Appeal): string => `${seat} ${task}`;
 
-/** What candidates say against the marking of tasks, the unanswered first. */
+/** Lists the candidates' appeals, with unanswered ones first. */
 export function Appeals(props: {
   readonly classId: string;
   readonly now: HeldOverview;

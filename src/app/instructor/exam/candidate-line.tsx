@@ -3,10 +3,10 @@ import type { CandidateRow } from '#exam';
 import { stateOf } from '#exam';
 import { formatClock } from '#i18n';
 
-/** A candidate in the table, with what the trainer can do for him. */
+/** Shows a candidate's status and the actions that the instructor can take. */
 export function CandidateLine(props: {
   readonly one: CandidateRow;
-  /** The server's wall-clock ms. */
+  /** The server's wall-clock time in ms. */
   readonly clock: number;
   readonly onLate: () => void;
   readonly onExtra: () => void;

@@ -20,7 +20,7 @@ import { useExam } from './use-exam.ts';
 
 const columns = ['name', 'state', 'done', 'left', 'extra', 'result', 'actions'] as const;
 
-/** A sitting: what the room has to see, and all candidates at a glance. */
+/** The instructor's page for an exam session, with the join details and the status of every candidate. */
 export function ExamDesk({ classId }: { readonly classId: string }) {
   const { t } = useTranslation('class');
   const { now, problem, act } = useExam(classId);
@@ -56,7 +56,7 @@ export function ExamDesk({ classId }: { readonly classId: string }) {
   );
 }
 
-/** What the trainer has decided, and the results as a file. */
+/** Shows the session's settings and the Export CSV button. */
 function Facts({ now }: { readonly now: HeldOverview }) {
   const { t, i18n } = useTranslation('class');
   const { exam, from, until, password } = now.facts;

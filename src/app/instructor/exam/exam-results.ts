@@ -4,7 +4,7 @@ import { stateOf } from '#exam';
 import { downloadText } from '../../shell/download.ts';
 import { tableText } from '../results.ts';
 
-/** The results of a sitting, a line for each candidate. */
+/** Formats an exam session's results as CSV, with one row per candidate. */
 export function examResultsOf({ candidates, clock }: HeldOverview, t: TFunction<'class'>): string {
   const head = [
     ...(['name', 'state', 'done', 'extra'] as const).map((column) => t(`exam.col.${column}`)),
@@ -22,7 +22,6 @@ export function examResultsOf({ candidates, clock }: HeldOverview, t: TFunction<
   return tableText([head, ...lines]);
 }
 
-/** Hands the results to the trainer as a file. */
 export function downloadExamResults(now: HeldOverview, t: TFunction<'class'>): void {
   downloadText(`${now.facts.title}.csv`, examResultsOf(now, t));
 }

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { CandidateRow } from '#exam';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 
-/** Asks how many minutes more a candidate has than the others. */
+/** Prompts for a candidate's extra time in minutes. */
 export function ExtraDialog(props: {
   readonly one: CandidateRow;
   readonly onGive: (minutes: number) => void;
@@ -28,7 +28,7 @@ export function ExtraDialog(props: {
           max={600}
           required
           defaultValue={one.now.extraMinutes || 15}
-          // biome-ignore lint/a11y/noAutofocus: whoever opened the dialog wants to type
+          // biome-ignore lint/a11y/noAutofocus: this is the dialog's only field
           autoFocus
         />
         <button type="submit" className="app-button" data-kind="primary">

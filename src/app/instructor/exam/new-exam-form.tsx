@@ -11,13 +11,12 @@ import { useTrainerLink } from '../trainer-link.ts';
 const HOUR_MS = 3_600_000;
 const FIVE_MINUTES_MS = 5 * 60_000;
 
-/** An instant as a field for date and time has it: in the time of this place. */
+/** Formats a timestamp in local time for a `datetime-local` input. */
 function fieldTime(at: number): string {
   const local = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
   return local.toISOString().slice(0, 16);
 }
 
-/** What was entered. */
 function wantedIn(form: FormData): NewHeldExam {
   const text = (name: string) => String(form.get(name) ?? '').trim();
   return {
@@ -32,7 +31,6 @@ function wantedIn(form: FormData): NewHeldExam {
   };
 }
 
-/** The form that makes a sitting of an exam. */
 export function NewExamForm() {
   const { t } = useTranslation('class');
   const ask = useTrainerLink();

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { HeldOverview } from '#exam';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 
-/** Releases a withheld review before the sitting closes. */
+/** Releases a withheld review before the exam session closes. */
 export function ReviewRelease({
   now,
   onRelease,

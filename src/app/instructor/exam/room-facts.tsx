@@ -7,9 +7,9 @@ import { usePromise } from '../../shell/use-promise.ts';
 
 const MS_PER_MINUTE = 60_000;
 
-/** What a run came to when the engine lives through it again. */
+/** Replays a lab and shows its grade, downtime and objectives. */
 export function RoomFacts(props: {
-  /** Nothing was done in the room without one. */
+  /** Undefined if the candidate did not attempt the lab. */
   readonly save: { readonly level: CompiledLevel } | undefined;
   readonly grade: number;
 }) {

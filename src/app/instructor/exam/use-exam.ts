@@ -5,7 +5,10 @@ import { useTrainerLink } from '../trainer-link.ts';
 
 const LOOK_EVERY_MS = 2000;
 
-/** Follows a sitting. What was seen last stays while the line is down, with the reason beside it; `act` does something and looks at once. */
+/**
+ * Polls an exam session. If a request fails, the last data is returned along with the error. `act` sends a
+ * request and then refreshes the data.
+ */
 export function useExam(classId: string): {
   readonly now: HeldOverview | null;
   readonly problem: Refused | null;

@@ -10,7 +10,7 @@ import { come, findControl, gone, openScreen, type Place } from './hands.ts';
 
 const ServerDesktop = lazyView(async () => (await loadConsoles()).ServerDesktop);
 
-/** Where the control of an option is. */
+/** The bounds of the control that represents an answer option. */
 export interface Spot extends Place {
   readonly id: string;
 }
@@ -21,7 +21,9 @@ interface PictureProps {
   readonly onDrawn: (spots: readonly Spot[]) => void;
 }
 
-/** A console as it stands in the state of a question. It is looked at only: what lies over it is pressed. */
+/**
+ * Renders a noninteractive console in a question's state. The trainee clicks the hotspots that overlay it.
+ */
 export function ConsolePicture({ item, screen, onDrawn }: PictureProps) {
   const { t } = useTranslation('practice');
   const [isDrawn, setDrawn] = useState(false);
@@ -29,7 +31,7 @@ export function ConsolePicture({ item, screen, onDrawn }: PictureProps) {
   const root = useRef<HTMLDivElement>(null);
   const menus = useRef<HTMLDivElement>(null);
   const [problem, setProblem] = useState<Error | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: drawn once; who wants another picture makes another element
+  // biome-ignore lint/correctness/useExhaustiveDependencies: callers change the key to redraw
   useEffect(() => {
     if (session === null) return;
     let isWanted = true;
@@ -65,14 +67,19 @@ const toolsOf = ({ level }: Session) => level.tools;
 
 let turn: Promise<unknown> = Promise.resolve();
 
-/** One picture after the other: menus lie beside the consoles that they belong to. */
+/**
+ * Renders one console at a time, because menus open outside their console's element and could be mixed up.
+ */
 function draw(make: () => Promise<void>): Promise<void> {
   const made = turn.then(make);
   turn = made.catch(() => {});
   return made;
 }
 
-/** Opens what the question needs, finds its controls, and leaves menus behind as pictures: real ones close at the next press. */
+/**
+ * Opens the required dialogs and menus, and measures each option's control. Menus are replaced with static
+ * copies, because real ones would close on the next click.
+ */
 async function drawn(
   root: HTMLElement,
   menus: HTMLElement,
@@ -85,7 +92,7 @@ async function drawn(
   const placeOf = (element: HTMLElement): Place => {
     const box = element.getBoundingClientRect();
     const [left, top] = [Math.max(0, box.left - corner.left), Math.max(0, box.top - corner.top)];
-    // What is wider than the screen is pressed where it can be seen.
+    // Clip the hotspot to the visible area.
     const [right, bottom] = [Math.min(box.right, corner.right), Math.min(box.bottom, corner.bottom)];
     return { left, top, width: right - corner.left - left, height: bottom - corner.top - top };
   };
@@ -97,7 +104,7 @@ async function drawn(
     const picture = popover.cloneNode(true) as HTMLElement;
     const { left, top, width } = placeOf(popover);
     picture.style.cssText = `position: absolute; left: ${left}px; top: ${top}px; width: ${width}px`;
-    // Nothing is in it that a pointer or a key is just at.
+    // Remove hover and focus highlights from the copy.
     for (const item of picture.querySelectorAll('.c-menu-item'))
       for (const state of ['data-focused', 'data-focus-visible', 'data-hovered']) item.removeAttribute(state);
     menus.append(picture);
@@ -106,7 +113,7 @@ async function drawn(
     popover
       .querySelector('[role=menu]')
       ?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
-  // A menu that goes takes the focus along.
+  // Closing a menu moves focus, so wait for it to close before restoring focus.
   await gone('.c-popover', menus);
   if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
   return spots.toSorted((a, b) => a.top - b.top || a.left - b.left);

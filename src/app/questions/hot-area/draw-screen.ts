@@ -5,10 +5,10 @@ import { type Session, stageOf } from '#session';
 import { loadConsoles } from '../../play/load-consoles.ts';
 import { trialSession } from '../trial-session.ts';
 
-/** The state that a question asks about, with its console open on the server's desktop. */
+/** Creates a session in a question's state, with the relevant console open on the server's desktop. */
 export async function sessionOfScreen({ node, console, given, steps = [] }: ItemScreen): Promise<Session> {
   const { openOnDesktop } = await loadConsoles();
-  // Its words were checked with the question.
+  // The cast is safe because the setup and steps were validated with the question.
   const room = { given, steps, deeds: {}, checks: [] } as unknown as GivenRoom;
   const built = openRoom(room);
   if (!built.ok) throw new Error(built.error);

@@ -2,7 +2,7 @@ import type { ItemScreen } from '#exam';
 import { translate } from '#i18n';
 import { nameOf, selectLine, textOf } from '../../coach/pointer.ts';
 
-/** A place on the screen, in CSS pixels from the corner of the picture. */
+/** A rectangle in CSS pixels, relative to the top left corner of the console picture. */
 export interface Place {
   readonly left: number;
   readonly top: number;
@@ -11,7 +11,7 @@ export interface Place {
 }
 
 const LINES = '[role=row], [role=option]';
-/** What a control is found by, with what is outlined for it. */
+/** Pairs of selectors: the element that holds a control's label, and the element to outline. */
 const CONTROLS: readonly (readonly [selector: string, outlined: string])[] = [
   ['.c-menu-label', '.c-menu-item'],
   ['.c-menubar-item, .c-tab, .c-button', '.c-menubar-item, .c-tab, .c-button'],
@@ -20,17 +20,17 @@ const CONTROLS: readonly (readonly [selector: string, outlined: string])[] = [
   [LINES, LINES],
 ];
 
-/** Longest wait for what a press brings up. */
+/** How long to wait for an element to appear or disappear. */
 const PATIENCE_MS = 10_000;
 
-/** What a name in a question means: the text of a key, as `consoles-windows:disk.number?number=2`, or the name itself. */
+/** Translates a key such as `consoles-windows:disk.number?number=2`. Any other name is returned unchanged. */
 function wordsOf(name: string): string {
   const [key = '', values] = name.split('?');
   if (!/^[a-z-]+:[\w.]+$/.test(key)) return name;
   return translate(key, Object.fromEntries(new URLSearchParams(values)));
 }
 
-/** Brings a console to where the question needs it, as a trainee would. */
+/** Navigates a console to the view that a question needs by simulating a trainee's clicks. */
 export async function openScreen(root: HTMLElement, deeds: ItemScreen['open']): Promise<void> {
   for (const deed of deeds) {
     if ('press' in deed) press(await come(() => findControl(root, deed.press), deed.press));
@@ -41,18 +41,18 @@ export async function openScreen(root: HTMLElement, deeds: ItemScreen['open']): 
   await nextFrame();
 }
 
-/** Waits until a control is there. */
+/** Waits for a control to appear. Throws on timeout. */
 export async function come(find: () => HTMLElement | undefined, name: string): Promise<HTMLElement> {
   const until = performance.now() + PATIENCE_MS;
   for (;;) {
     const found = find();
     if (found !== undefined) return found;
-    if (performance.now() > until) throw new Error(`No control is called ${wordsOf(name)}`);
+    if (performance.now() > until) throw new Error(`The control "${wordsOf(name)}" was not found`);
     await nextFrame();
   }
 }
 
-/** Waits until nothing of this kind is left outside of an element. */
+/** Waits until no element outside `outside` matches the selector. */
 export async function gone(selector: string, outside: HTMLElement): Promise<void> {
   const until = performance.now() + PATIENCE_MS;
   const isLeft = () => [...document.querySelectorAll(selector)].some((one) => !outside.contains(one));
@@ -66,7 +66,7 @@ function press(element: HTMLElement): void {
   element.click();
 }
 
-/** The control that is called so, in what is on top. */
+/** Finds a control by its label in an open menu or the topmost window. */
 export function findControl(root: HTMLElement, name: string): HTMLElement | undefined {
   const words = wordsOf(name);
   const roots = [...document.querySelectorAll<HTMLElement>('.c-popover'), root];
@@ -81,20 +81,22 @@ export function findControl(root: HTMLElement, name: string): HTMLElement | unde
   return undefined;
 }
 
-/** The lines that are called so: a tree comes before the list beside it, and only the list opens what it shows. */
+/** Returns the rows with this label. Tree rows come before list rows, and only list rows can be opened. */
 function linesOf(root: HTMLElement, name: string): readonly HTMLElement[] {
   const words = wordsOf(name);
   const lines = [...root.querySelectorAll<HTMLElement>(LINES)];
   return lines.filter((one) => isThere(one, root) && firstText(one) === words);
 }
 
-/** Whether something can be seen and is not behind a dialog; the picture as a whole may be out of reach. */
+/**
+ * Whether an element is visible and not behind a dialog. It does not matter whether `root` itself is inert.
+ */
 function isThere(element: HTMLElement, root: HTMLElement): boolean {
   const cover = element.closest('[inert], [hidden]');
   return element.getClientRects().length > 0 && (cover === null || cover.contains(root));
 }
 
-/** What a line is called: the text of its first cell. */
+/** Returns the text of a row's first cell. */
 function firstText(line: HTMLElement): string {
   return textOf(line.querySelector('.c-tree-label, [role=rowheader], .c-option-label, .k-disk-name'));
 }

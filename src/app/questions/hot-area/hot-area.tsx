@@ -8,12 +8,12 @@ import './hot-area.css';
 interface HotAreaProps {
   readonly item: PracticeItem;
   readonly answer: Answer;
-  /** Without it the answer stands. */
+  /** If undefined, the answer is read-only. */
   readonly onAnswer: ((answer: Answer) => void) | undefined;
   readonly isExplained: boolean;
 }
 
-/** A console whose controls are the options. Once it may be told, what each of them does stands below. */
+/** A question whose options are controls in a console. During review, the explanations appear below it. */
 export function HotArea({ item, answer, onAnswer, isExplained }: HotAreaProps) {
   const { t, i18n } = useTranslation('practice');
   const frame = useRef<HTMLDivElement>(null);
@@ -64,10 +64,10 @@ export function HotArea({ item, answer, onAnswer, isExplained }: HotAreaProps) {
   );
 }
 
-/** Nothing is drawn while somebody still pulls at the window. */
+/** Delays rendering while the window is being resized. */
 const SETTLED_MS = 250;
 
-/** The width of an element once it no longer changes; 0 before it is known. */
+/** Returns an element's width after resizing stops, or 0 before it is first measured. */
 function useSettledWidth(frame: React.RefObject<HTMLElement | null>): number {
   const [width, setWidth] = useState(0);
   useEffect(() => {
