@@ -7,7 +7,7 @@ import type { ResourceFacts } from '../../src/domain/cluster/resources/resource-
 import type { ComputerFacts } from '../../src/domain/windows/computer-machine.ts';
 import type { EventDomain } from './explore-machine.ts';
 
-/** Every fact with the values to try: a fact that is missing here does not compile. */
+/** Maps each fact to the values to test. Omitting a fact is a compile error. */
 type FactTable<F> = { readonly [K in keyof F]: readonly F[K][] };
 
 const either = [true, false] as const;
@@ -42,7 +42,7 @@ const resource: FactTable<ResourceFacts> = {
 
 const settling: FactTable<{ readonly live: boolean }> = { live: either };
 
-/** What each machine of the registry may be told. A machine without an entry fails the test. */
+/** The possible inputs for each registered machine. The test fails if a machine has no entry. */
 export const eventDomains: Readonly<Record<string, EventDomain>> = {
   clusterService: { facts: clusterService, fields: { COMPUTER_STOPPED: { orderly: either } } },
   computer: {

@@ -12,24 +12,30 @@ import { type ChartState, type ChartStep, startChart, stepChart } from '#kernel'
 import { MARK, type MarkedMachine, markTransitions } from './mark-transitions.ts';
 import { startByXState, stepByXState } from './xstate-host.ts';
 
-/** What may come in from outside: every value that a fact or a field of an event can take. All combinations are tried. */
+/** The possible values of every fact and event field that a machine receives. All combinations are tested. */
 export interface EventDomain {
   readonly facts: Readonly<Record<string, readonly unknown[]>>;
-  /** Fields besides the facts, by type of event. */
+  /** Event fields other than the facts, keyed by event type. */
   readonly fields?: Readonly<Record<string, Readonly<Record<string, readonly unknown[]>>>>;
-  /** What charts of this machine are started with; once without input by itself. */
+  /** The inputs to start the machine with. By default, it is started once with no input. */
   readonly inputs?: readonly unknown[];
 }
 
-/** Everything that is wrong with a machine. All lists are empty for a sound one. */
+/**
+ * The result of exploring a machine. A correct machine has no unreached states or transitions and no
+ * `faults`.
+ */
 export interface Exploration {
   readonly states: number;
   readonly steps: number;
   readonly unreachedLeaves: readonly string[];
   readonly unreachedTransitions: readonly string[];
-  /** Contexts that are not plain JSON, and steps that the engine's table takes otherwise than XState. */
+  /**
+   * Contexts that are not plain JSON, and steps for which the engine's transition table disagrees with
+   * XState.
+   */
   readonly faults: readonly string[];
-  /** Names of actions that the machine leaves to its surroundings. */
+  /** The names of the actions that the machine's host must implement. */
   readonly actions: readonly string[];
 }
 
@@ -40,12 +46,12 @@ interface Sight {
   readonly faults: Set<string>;
 }
 
-/** So many steps that a context must be growing without bounds. */
+/** Exceeding this many steps indicates that a context is growing without bound. */
 const STEP_LIMIT = 200_000;
 
 type Event = { readonly type: string };
 
-/** Walks through all states that a machine can reach with all events of its domain. Throws what the machine throws. */
+/** Visits every state that the events in `domain` can reach. Errors thrown by the machine propagate. */
 export function exploreMachine(machine: AnyStateMachine, domain: EventDomain): Exploration {
   const marked = markTransitions(machine);
   const sight: Sight = {
@@ -58,7 +64,7 @@ export function exploreMachine(machine: AnyStateMachine, domain: EventDomain): E
   let steps = 0;
   for (const input of domain.inputs ?? [undefined]) {
     for (const step of getInitialMicrosteps(marked.machine, input as never)) see(step, sight);
-    compare('the start', startChart(machine, input), startByXState(machine, input), sight);
+    compare('initial step', startChart(machine, input), startByXState(machine, input), sight);
     const map = getAdjacencyMap(marked.machine, {
       input,
       events: (state: AnyMachineSnapshot) => possibleIn(marked.machine, state, domain),
@@ -85,7 +91,10 @@ export function exploreMachine(machine: AnyStateMachine, domain: EventDomain): E
   };
 }
 
-/** Everything that may come in this state. What it does not take comes with any facts, since nobody looks at those; timers ring only where they run. */
+/**
+ * Lists the events to test in this state. Unhandled events get empty facts, because the facts are never read.
+ * Timer events are included only while their timer is running.
+ */
 function possibleIn(
   machine: AnyStateMachine,
   state: AnyMachineSnapshot,
@@ -104,8 +113,8 @@ function possibleIn(
 }
 
 /**
- * The event once for each course that it can take here. The machine looks at some facts only, and which it looks at depends on
- * what it saw before; so the values of a fact are tried when it is looked at, and no course is left out.
+ * Returns one copy of the event for each execution path from this state. Which facts the machine reads
+ * depends on the values that it has already read, so branching on each fact as it is read covers every path.
  */
 function differingEvents(
   machine: AnyStateMachine,
@@ -146,10 +155,13 @@ function takeStep(
   compare(place, stepChart(machine, chart, event), stepByXState(machine, chart, event), sight);
 }
 
-/** State, context, actions with their parameters, timers and their order: all of it must be the same. */
+/**
+ * Records a mismatch unless both steps have the same state, context, actions, parameters and timers, in the
+ * same order.
+ */
 function compare(place: string, own: ChartStep, there: ChartStep, sight: Sight): void {
   if (isDeepStrictEqual(own, there)) return;
-  sight.faults.add(`${place}: the table gives ${JSON.stringify(own)}, XState ${JSON.stringify(there)}`);
+  sight.faults.add(`${place}: the engine returned ${JSON.stringify(own)}, XState ${JSON.stringify(there)}`);
 }
 
 type Micro = readonly [AnyMachineSnapshot, readonly { readonly type: string; readonly params?: unknown }[]];
@@ -167,7 +179,10 @@ function checkContext({ value, context }: AnyMachineSnapshot, sight: Sight): voi
     sight.faults.add(`context in ${JSON.stringify(value)} is not plain JSON: ${Object.keys(context)}`);
 }
 
-/** Numbers that JSON has no word for, fields without a value, functions, dates and the like are not plain. */
+/**
+ * Whether the value is plain JSON. Non-finite numbers, undefined fields, functions and class instances are
+ * not.
+ */
 function isPlain(value: unknown): boolean {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;
   if (typeof value === 'number') return Number.isFinite(value);
@@ -183,7 +198,7 @@ function leavesOf(value: StateValue | undefined, path = ''): readonly string[] {
   return Object.entries(value).flatMap(([name, inner]) => leavesOf(inner, under(name)));
 }
 
-/** All ways to choose one value for each name. */
+/** Returns the Cartesian product of the table's values. */
 function combinations(
   table: Readonly<Record<string, readonly unknown[]>>,
 ): readonly Record<string, unknown>[] {

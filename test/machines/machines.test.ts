@@ -5,22 +5,25 @@ import { machineSpecs } from '../../src/domain/engine/machine-specs.ts';
 import { eventDomains } from './event-domains.ts';
 import { exploreMachine } from './explore-machine.ts';
 
-describe('the machines of the engine', () => {
-  it('have an entry each in the table of events', () => {
+describe('engine state machines', () => {
+  it('each have an entry in eventDomains', () => {
     expect(Object.keys(eventDomains).sort()).toEqual(Object.keys(machineSpecs).sort());
   });
 
-  it.each(Object.entries(machineSpecs))('%s reaches all that it declares, and stays plain', (name, spec) => {
-    const domain = eventDomains[name];
-    if (domain === undefined) throw new Error(`event-domains.ts does not know ${name}`);
-    const { states, steps, actions, ...wrong } = exploreMachine(spec.machine, domain);
-    expect(wrong).toEqual({ unreachedLeaves: [], unreachedTransitions: [], faults: [] });
-    expect(actions).toEqual(Object.keys(spec.effects).sort());
-    expect(steps).toBeGreaterThanOrEqual(states);
-  });
+  it.each(Object.entries(machineSpecs))(
+    '%s reaches every state and transition, matches XState and keeps a plain JSON context',
+    (name, spec) => {
+      const domain = eventDomains[name];
+      if (domain === undefined) throw new Error(`event-domains.ts has no entry for ${name}`);
+      const { states, steps, actions, ...wrong } = exploreMachine(spec.machine, domain);
+      expect(wrong).toEqual({ unreachedLeaves: [], unreachedTransitions: [], faults: [] });
+      expect(actions).toEqual(Object.keys(spec.effects).sort());
+      expect(steps).toBeGreaterThanOrEqual(states);
+    },
+  );
 });
 
-describe('the table of a machine', () => {
+describe('compiled transition table', () => {
   const made = setup({
     types: {
       context: {} as { readonly steps: number; readonly last: string },
@@ -75,7 +78,7 @@ describe('the table of a machine', () => {
     },
   });
 
-  it('goes the way of XState in and out of states within states', () => {
+  it('matches XState when entering and exiting nested states', () => {
     const domain = { facts: { live: [true, false] }, inputs: [undefined, 2] };
     const found = exploreMachine(nested as AnyStateMachine, domain);
     expect(found).toMatchObject({ unreachedLeaves: [], unreachedTransitions: [], faults: [] });
@@ -86,11 +89,11 @@ describe('the table of a machine', () => {
     ['parallel states', bare({ type: 'parallel', states: { a: {}, b: {} } }), 'of a kind'],
     ['a final state', bare({ initial: 'a', states: { a: { type: 'final' } } }), 'of a kind'],
     ['an actor', bare({ invoke: { src: 'other' } }), 'of a kind'],
-    ['patterns of events', bare({ on: { '*': { actions: 'a' } } }), 'by the pattern *'],
-    ['an event of its own', bare({ entry: raise({ type: 'GO' }) }), 'uses xstate.raise'],
-    ['a delay that it does not declare', bare({ after: { soonMs: {} } }), 'does not declare soonMs'],
-    ['a guard that nobody wrote', bare({ on: { GO: { guard: 'none' } } }), 'no plain guard none'],
-  ])('is refused to a machine with %s', (_what, machine, message) => {
+    ['a wildcard event', bare({ on: { '*': { actions: 'a' } } }), 'by the pattern *'],
+    ['a raised event', bare({ entry: raise({ type: 'GO' }) }), 'uses xstate.raise'],
+    ['an undeclared delay', bare({ after: { soonMs: {} } }), 'does not declare soonMs'],
+    ['an unimplemented guard', bare({ on: { GO: { guard: 'none' } } }), 'no plain guard none'],
+  ])('rejects a machine with %s', (_what, machine, message) => {
     expect(() => startChart(machine)).toThrow(message);
   });
 });
@@ -99,7 +102,7 @@ function bare(config: Parameters<typeof createMachine>[0]): AnyStateMachine {
   return createMachine(config);
 }
 
-describe('a machine that is not sound', () => {
+describe('exploreMachine', () => {
   const domain = { facts: { live: [true, false] } };
   const made = setup({
     types: {
@@ -119,7 +122,7 @@ describe('a machine that is not sound', () => {
   const explored = (config: Parameters<typeof made.createMachine>[0]) =>
     exploreMachine(made.createMachine(config) as AnyStateMachine, domain);
 
-  it('is told by a state that nothing reaches', () => {
+  it('reports unreachable states', () => {
     const found = explored({
       initial: 'off',
       states: {
@@ -134,7 +137,7 @@ describe('a machine that is not sound', () => {
     expect(found.faults).toEqual([]);
   });
 
-  it('is told by a transition that another one hides, or whose guard never holds', () => {
+  it('reports transitions that are shadowed or whose guard never passes', () => {
     const found = explored({
       initial: 'new',
       on: { STOP: '.off' },
@@ -154,7 +157,7 @@ describe('a machine that is not sound', () => {
     ]);
   });
 
-  it('is told by a context that is not plain', () => {
+  it('reports a context that is not plain JSON', () => {
     const context = (value: unknown) =>
       explored({ context: { value }, initial: 'off', states: { off: { on: { SETTLE: 'off' } } } }).faults;
     for (const value of [1, null, 'x', [{ a: [true] }]]) expect(context(value)).toEqual([]);
@@ -168,7 +171,7 @@ describe('a machine that is not sound', () => {
     expect(grown.faults).toEqual(['context in "off" is not plain JSON: at']);
   });
 
-  it('is told by what it throws', () => {
+  it('propagates errors thrown by the machine', () => {
     expect(() =>
       explored({ initial: 'off', states: { off: { on: { SETTLE: { guard: 'fussy', target: 'off' } } } } }),
     ).toThrow('fussy');

@@ -1,21 +1,27 @@
 import { type AnyStateMachine, createMachine } from 'xstate';
 
-/** A state or transition as it stands in the configuration of a machine. */
+/** The configuration of a state or transition. */
 type Config = Record<string, unknown>;
 
-/** The action that each transition of a marked machine carries in front of its own; its parameter `transition` is the name of that transition. */
+/**
+ * The action that is prepended to every transition of a marked machine. Its `transition` parameter identifies
+ * the transition.
+ */
 export const MARK = 'markTransition';
 
-/** A machine that does what the given one does and says which of its transitions it took, with everything that it declares. */
+/**
+ * An instrumented copy of a machine that reports each transition taken, plus lists of its transitions and
+ * leaf states.
+ */
 export interface MarkedMachine {
   readonly machine: AnyStateMachine;
-  /** For example `paused on RESUME #1`. */
+  /** Transition names, such as `paused on RESUME #1`. */
   readonly transitions: readonly string[];
-  /** Dotted paths of the states that have none inside. */
+  /** The dotted paths of all leaf states. */
   readonly leaves: readonly string[];
 }
 
-/** Marks all transitions of a machine, as declared: an unmarked way from state to state does not exist. */
+/** Adds a marker action to every declared transition so that coverage can be measured. */
 export function markTransitions(machine: AnyStateMachine): MarkedMachine {
   const transitions: string[] = [];
   const leaves: string[] = [];

@@ -6,7 +6,7 @@ interface Ordered {
   readonly params?: unknown;
 }
 
-/** The step that XState itself takes: what the table of the engine is measured by. */
+/** Runs one step in XState, the reference implementation for the engine's transition table. */
 export function stepByXState(
   machine: AnyStateMachine,
   state: ChartState,
@@ -17,7 +17,7 @@ export function stepByXState(
   return stepOf(state.machine, next, actions, next !== before);
 }
 
-/** The start that XState itself gives a chart. */
+/** Starts a statechart in XState. */
 export function startByXState(machine: AnyStateMachine, input?: unknown): ChartStep {
   const [next, actions] = initialTransition(machine, input);
   if (next.status === 'error') throw next.error;

@@ -1,61 +1,61 @@
-# Procedures step by step, and the tests that play them. For people there is docs/procedures.md.
+# Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
 - procedure: Network adapters of load-balanced servers
   steps:
-    - do: Control Panel
+    - do: Open Control Panel
       where: Start ▸ Control Panel
       tests: [screens]
-    - do: Network Connections
+    - do: Open Network Connections
       where: Start ▸ Control Panel ▸ Network Connections
       tests: [screens-of-windows]
-    - do: Properties of each adapter
-      where: connection ▸ Properties
+    - do: Open each adapter's properties
+      where: Connection ▸ Properties
       tests: [screens-of-windows]
-    - do: the address of its own; NLB Manager binds that of the cluster (L-58)
+    - do: Enter the dedicated IP address. NLB Manager binds the cluster IP address (L-58)
       where: Internet Protocol (TCP/IP)
       commands: [configureConnection]
       tests: [load-balancing]
 - procedure: Create a load-balanced cluster
   steps:
-    - do: open NLB Manager
+    - do: Open NLB Manager
       where: Start ▸ Administrative Tools ▸ Network Load Balancing Manager
       tests: [load-balancing-browser]
-    - do: Cluster, New
+    - do: Start creating a cluster
       where: Cluster ▸ New
       tests: [load-balancing-browser]
-    - do: address, mask, full Internet name
-      where: page Cluster Parameters
+    - do: Enter the IP address, subnet mask and full Internet name
+      where: Cluster Parameters page
       tests: [load-balancing-browser, load-balancing]
-    - do: mode (B-18)
-      where: page Cluster Parameters
+    - do: Select the cluster operation mode (B-18)
+      where: Cluster Parameters page
       tests: [load-balancing-browser]
-    - do: more addresses by Add, Edit and Remove
-      where: page Cluster IP Addresses
+    - do: Add, edit or remove additional IP addresses
+      where: Cluster IP Addresses page
       tests: [load-balancing-browser]
-    - do: the default rule (B-15)
-      where: page Port Rules
+    - do: Review the default port rule (B-15)
+      where: Port Rules page
       tests: [load-balancing-browser]
-    - do: add, edit, remove rules (B-13 to B-16)
+    - do: Add, edit or remove port rules (B-13 to B-16)
       where: Add/Edit Port Rule
       tests: [load-balancing-browser, load-balancing]
-    - do: Next
-      where: page Port Rules
+    - do: Click Next
+      where: Port Rules page
       tests: [load-balancing-browser]
-    - do: the host, Connect
-      where: page Connect
+    - do: Enter the host name and click Connect
+      where: Connect page
       tests: [load-balancing-browser]
-    - do: its connection
-      where: page Connect
+    - do: Select the host's network connection
+      where: Connect page
       tests: [load-balancing-browser]
-    - do: priority, dedicated address and mask (B-11)
-      where: page Host Parameters
+    - do: Enter the priority, dedicated IP address and subnet mask (B-11)
+      where: Host Parameters page
       tests: [load-balancing-browser, load-balancing]
-    - do: default state Started (B-19)
-      where: page Host Parameters
+    - do: Set the default state to Started (B-19)
+      where: Host Parameters page
       tests: [load-balancing-browser, load-balancing]
-    - do: Finish
-      where: last page, Finish; more hosts by Cluster ▸ Add Host
+    - do: Click Finish
+      where: Last page. To add more hosts, use Cluster ▸ Add Host
       commands: [createNlbCluster, addNlbHost]
       tests: [load-balancing-browser, load-balancing]
-    - do: the cluster is shown
-      where: tree and list of hosts
+    - do: Verify that the cluster appears
+      where: Console tree and host list
       tests: [load-balancing-browser]

@@ -1,211 +1,211 @@
-# Procedures step by step, and the tests that play them. For people there is docs/procedures.md.
+# Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
 - procedure: Create a server cluster
   steps:
-    - do: install Windows Server 2003 Enterprise Edition
+    - do: Install Windows Server 2003 Enterprise Edition
       where: >-
-        Windows Setup on the screen of a bare server, or Windows CD ▸ Setup to install it anew (L-1 to L-4,
-        L-45). In levels without bare servers it is there; servers of the parts shelf come with it
+        Windows Setup on a server with no operating system, or Windows CD ▸ Setup to reinstall (L-1 to L-4,
+        L-45). Windows is preinstalled on all other servers, including those from the parts shelf
       commands: [installWindows, placeDevice]
       tests: [installing, parts-shelf, parts-shelf-browser, screens-of-windows]
-    - do: set the addresses of the network adapters
+    - do: Assign IP addresses to the network adapters
       where: >-
-        Network Connections ▸ Properties ▸ TCP/IP. WINS servers under Advanced ▸ WINS are kept and shown by
-        `ipconfig /all`; nothing depends on them. Several adapters as a team, but never for the heartbeat
-        (W-36): Advanced ▸ Network Teaming
+        Network Connections ▸ Properties ▸ TCP/IP. WINS servers entered under Advanced ▸ WINS appear in
+        `ipconfig /all` but have no effect. To team adapters, use Advanced ▸ Network Teaming. Never team
+        heartbeat adapters (W-36)
       commands: [configureConnection, teamAdapters, dissolveTeam]
       tests: [level-01, teams, screens-of-windows]
-    - do: make an account for the Cluster service
-      where: Active Directory Users and Computers, by a member of Domain Admins (L-47)
+    - do: Set up the Cluster service account
+      where: Active Directory Users and Computers, as a member of Domain Admins (L-47)
       commands: [createUser]
       tests: [level-01, rights]
-    - do: open Active Directory Users and Computers
+    - do: Open Active Directory Users and Computers
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: go to Users
-      where: its tree
+    - do: Select Users
+      where: Console tree
       tests: [level-01]
-    - do: create the account
+    - do: Create the account
       where: >-
-        New ▸ User, two pages. The wizards make it an administrator of each node with its rights (L-47, L-48):
-        Computer Management, Local Security Policy
+        New ▸ User (two pages). The cluster wizards make the account a local administrator on each node and
+        grant its user rights (L-47, L-48), as shown in Computer Management and Local Security Policy
       commands: [createUser, addToGroup, setUserRight]
       tests: [level-01, windows-wizards, rights, administration-screens]
-    - do: close the console
-      where: its window
+    - do: Close the console
+      where: Console window
       tests: [level-01]
-    - do: "prepare the other disks: basic, NTFS"
+    - do: Prepare the shared disks as basic disks with NTFS volumes
       where: >-
-        Disk Management, Revert To Basic Disk for a dynamic one (L-31, L-32, L-33). From one server, with the
-        others off (L-56); a folder instead of a letter (L-14, L-15): New Partition, Change Drive Letter and
-        Paths
+        Disk Management. For a dynamic disk, use Revert To Basic Disk (L-31, L-32, L-33). Work from one server
+        while the others are off (L-56). To use a mount point instead of a drive letter (L-14, L-15), choose
+        New Partition or Change Drive Letter and Paths
       commands: [initialiseDisk, convertDisk, formatVolume, addMountPoint, removeMountPoint]
       tests: [level-01, dynamic-disks, windows-wizards, build-order, mount-points, partition-style]
-    - do: check that the server is in the domain
-      where: Control Panel ▸ System ▸ Computer Name; Analyzing Configuration, task about the domain (L-46)
+    - do: Verify that the server is a domain member
+      where: Control Panel ▸ System ▸ Computer Name, or the domain check in Analyzing Configuration (L-46)
       commands: [joinDomain]
       tests: [domain, analysis]
-    - do: check that the server works
+    - do: Verify that the server is healthy
       where: Analyzing Configuration; Event Viewer
       tests: [analysis]
-    - do: "nothing to install: the Cluster service comes with the edition"
-      where: "no page: the wizard finds the service there"
+    - do: Skip installing the Cluster service, which is included in this edition
+      where: No page. The wizard detects the service
       tests: [level-01]
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: its window opens
+    - do: Wait for the connection dialog box to open
       where: Open Connection to Cluster
       tests: [level-01]
-    - do: choose to create a new cluster
+    - do: Select the option to create a new cluster
       where: Open Connection, Action (U-20)
       tests: [level-01, cluster-wizards]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: New Server Cluster Wizard (U-21)
       tests: [level-01]
-    - do: Welcome
-      where: page Welcome
+    - do: Click Next
+      where: Welcome page
       tests: [level-01]
-    - do: name and domain
-      where: page Cluster Name and Domain
+    - do: Enter the cluster name and domain
+      where: Cluster Name and Domain page
       tests: [level-01, cluster-wizards]
-    - do: first computer
-      where: page Select Computer; Advanced... for a minimum configuration
+    - do: Select the first node
+      where: Select Computer page. Click Advanced... for a minimum configuration
       tests: [level-01, screens, wizards]
-    - do: look at what was checked
-      where: page Analyzing Configuration; View Log, Details, Re-analyze
+    - do: Review the analysis results
+      where: Analyzing Configuration page (View Log, Details, Re-analyze)
       tests: [level-01, screens, wizards]
-    - do: address of the cluster
-      where: page IP Address
+    - do: Enter the cluster IP address
+      where: IP Address page
       tests: [level-01, cluster-wizards]
-    - do: account and password
-      where: page Cluster Service Account
+    - do: Enter the account name and password
+      where: Cluster Service Account page
       tests: [level-01, cluster-wizards]
-    - do: look over the proposal
-      where: page Proposed Cluster Configuration; Quorum... (Q-1, Q-3, Q-7)
+    - do: Review the proposed configuration
+      where: Proposed Cluster Configuration page ▸ Quorum... (Q-1, Q-3, Q-7)
       commands: [createCluster]
       tests: [level-01, level-23, screens, wizards]
-    - do: the cluster is being made
-      where: page Creating the Cluster
+    - do: Wait for the cluster to be created
+      where: Creating the Cluster page
       tests: [level-01]
-    - do: Next and Finish
-      where: page Completing
+    - do: Click Next, and then click Finish
+      where: Completing page
       tests: [level-01]
-    - do: the cluster is shown
-      where: tree of Cluster Administrator (U-1)
+    - do: Verify that the cluster appears
+      where: Cluster Administrator console tree (U-1)
       tests: [level-01]
 - procedure: Add nodes
   steps:
-    - do: log on to a node
+    - do: Log on to a node
       where: >-
-        Screen of a server: Administrator is logged on; Start ▸ Log Off, Log On to Windows. The account must
-        be an administrator of the new node (L-47)
+        Server screen, where Administrator is already logged on. To switch accounts, use Start ▸ Log Off and
+        Log On to Windows. The account must be an administrator on the new node (L-47)
       commands: [logOff, logOn]
       tests: [logon, rights, administration-screens]
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: choose to add nodes
+    - do: Select the option to add nodes
       where: Open Connection, Action; or File ▸ New ▸ Node
       tests: [level-01]
-    - do: name the cluster
+    - do: Enter the cluster name
       where: Open Connection, Cluster or server name
       tests: [screens, resource-wizards]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: Add Nodes Wizard (U-22)
       tests: [level-01]
-    - do: Welcome
-      where: page Welcome
+    - do: Click Next
+      where: Welcome page
       tests: [level-01]
-    - do: name the computers
-      where: page Select Computers, Add; several one after the other
+    - do: Enter the computer names
+      where: Select Computers page. Click Add for each computer
       tests: [level-01, cluster-wizards]
-    - do: tests, then the password
-      where: pages Analyzing Configuration, Cluster Service Account
+    - do: Review the analysis, and then enter the password
+      where: Analyzing Configuration and Cluster Service Account pages
       tests: [level-01, cluster-wizards]
-    - do: look over the proposal
-      where: page Proposed Cluster Configuration for each computer
+    - do: Review the proposed configuration for each computer
+      where: Proposed Cluster Configuration page
       commands: [addNode]
       tests: [level-01, cluster-wizards]
-    - do: Finish
-      where: page Completing
+    - do: Click Finish
+      where: Completing page
       tests: [level-01]
 - procedure: Create the MSDTC resource
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: open Groups
-      where: tree
+    - do: Expand Groups
+      where: Console tree
       tests: [level-01]
-    - do: New Resource on the Cluster Group
-      where: context menu ▸ New ▸ Resource (U-24)
+    - do: Add a resource to the Cluster Group
+      where: Context menu ▸ New ▸ Resource (U-24)
       tests: [level-01]
-    - do: name it
-      where: page New Resource
+    - do: Enter a name
+      where: New Resource page
       tests: [level-01]
-    - do: choose the type
-      where: page New Resource
+    - do: Select the resource type
+      where: New Resource page
       tests: [level-01]
-    - do: possible owners
-      where: page Possible Owners (R-52)
+    - do: Select the possible owners
+      where: Possible Owners page (R-52)
       tests: [level-01]
-    - do: depend on Cluster Name and a disk
-      where: page Dependencies (E-34)
+    - do: Add dependencies on Cluster Name and a disk
+      where: Dependencies page (E-34)
       tests: [level-01]
-    - do: Finish
-      where: last page, Finish
+    - do: Click Finish
+      where: Last page
       commands: [createResource]
       tests: [level-01]
-    - do: the resource is there
-      where: list
+    - do: Verify that the resource appears
+      where: Details pane
       tests: [level-01]
-    - do: it is still offline
-      where: list
+    - do: Note that the resource is still offline
+      where: Details pane
       tests: [level-01]
-    - do: bring it online
-      where: context menu ▸ Bring Online
+    - do: Bring the resource online
+      where: Context menu ▸ Bring Online
       commands: [onlineResource]
       tests: [level-01]
 - procedure: Set a failover policy
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [screens]
-    - do: open a connection
+    - do: Open a connection
       where: Open Connection to Cluster (U-20)
       tests: [screens]
-    - do: name the cluster
+    - do: Enter the cluster name
       where: Open Connection to Cluster
       tests: [screens]
-    - do: Properties of the group
-      where: context menu ▸ Properties (U-31)
+    - do: Open the group's properties
+      where: Context menu ▸ Properties (U-31)
       tests: [screens]
-    - do: the tab
-      where: tab Failover
+    - do: Open the failover settings
+      where: Failover tab
       tests: [screens]
-    - do: how often in which time
+    - do: Set the failover threshold and period
       where: Threshold, Period (P-1, P-2)
       commands: [setGroupProperties]
       tests: [policies]
-    - do: OK
-      where: the sheet
+    - do: Click OK
+      where: Property sheet
       tests: [policies]
 - procedure: Pause and resume a node
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [prompt]
-    - do: select the node
-      where: tree
+    - do: Select the node
+      where: Console tree
       tests: [prompt]
-    - do: Pause Node
+    - do: Click Pause Node
       where: File or context menu
       commands: [pauseNode]
       tests: [prompt, policies]
-    - do: select it again
-      where: tree
+    - do: Select the node again
+      where: Console tree
       tests: [prompt]
-    - do: Resume Node
+    - do: Click Resume Node
       where: File or context menu
       commands: [resumeNode]
       tests: [prompt, policies]

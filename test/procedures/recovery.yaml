@@ -1,99 +1,99 @@
-# Procedures step by step, and the tests that play them. For people there is docs/procedures.md.
+# Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
 - procedure: Back up a node for Automated System Recovery
   steps:
-    - do: open Backup
+    - do: Open Backup
       where: Start ▸ All Programs ▸ Accessories ▸ System Tools ▸ Backup; ntbackup at the prompt (A-4)
       tests: [recovery-browser, ntbackup]
-    - do: Advanced Mode
+    - do: Switch to Advanced Mode
       where: Backup or Restore Wizard, first page
       tests: [recovery-browser]
-    - do: choose the wizard
-      where: tab Welcome, Automated System Recovery Wizard; or Tools ▸ ASR Wizard (A-5)
+    - do: Start the ASR wizard
+      where: Welcome tab ▸ Automated System Recovery Wizard, or Tools ▸ ASR Wizard (A-5)
       tests: [recovery-browser]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: Automated System Recovery Preparation Wizard
       tests: [recovery-browser]
-    - do: Welcome
-      where: page Welcome
+    - do: Click Next
+      where: Welcome page
       tests: [recovery-browser]
-    - do: type and place of the backup
-      where: "page Backup Destination: a tape, or the path of a file"
+    - do: Select the backup media type and location
+      where: Backup Destination page (a tape or a file path)
       tests: [recovery-browser, backup]
-    - do: the set is being prepared
-      where: page Completing
+    - do: Review the ASR backup set summary
+      where: Completing page
       tests: [recovery-browser]
-    - do: Finish
-      where: page Completing
+    - do: Click Finish
+      where: Completing page
       commands: [backUpNode]
       tests: [recovery-browser]
-    - do: the system files are backed up
-      where: Backup Progress, with Cancel
+    - do: Wait for the system files to be backed up
+      where: Backup Progress, which has a Cancel button
       commands: [cancelBackup]
       tests: [recovery-browser, backup]
-    - do: a blank floppy goes in
-      where: the question at the end, or Tools ▸ Write the ASR Floppy (A-1)
+    - do: Insert a blank floppy disk
+      where: Prompt at the end of the backup, or Tools ▸ Write the ASR Floppy (A-1)
       commands: [writeRecoveryFloppy]
       tests: [recovery-browser, backup]
 - procedure: Restore a node by Automated System Recovery
   steps:
-    - do: shut the failed node down (the source says cluster)
-      where: Start ▸ Shut Down; where nothing answers, the power button is held
+    - do: Shut down the failed node (the original procedure says "cluster")
+      where: Start ▸ Shut Down. If the node does not respond, hold the power button
       commands: [shutDownComputer, holdPowerButton]
       tests: [orderly-shutdown, backup]
-    - do: log on to the other node
-      where: Screen of a server
+    - do: Log on to the other node
+      where: Server screen
       tests: [screens]
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [screens]
-    - do: open a connection
+    - do: Open the connection dialog box
       where: File ▸ Open Connection
       tests: [screens]
-    - do: choose to open a connection
+    - do: Select the option to open a connection
       where: Open Connection, Action (U-20)
       tests: [screens]
-    - do: a period stands for this computer
+    - do: Enter a period to specify the local computer
       where: Open Connection, Cluster or server name
       tests: [screens]
-    - do: OK
+    - do: Click OK
       where: Open Connection
       tests: [screens]
-    - do: prevent failback of each group
-      where: group ▸ Properties ▸ Failback (P-3) (A-7)
+    - do: Prevent failback for each group
+      where: Group ▸ Properties ▸ Failback (P-3) (A-7)
       commands: [setGroupProperties]
       tests: [properties, recovery-cases]
-    - do: close Cluster Administrator
-      where: its window
+    - do: Close Cluster Administrator
+      where: Console window
       tests: [resource-wizards]
-    - do: insert the CD in the failed node
-      where: "a new disk first: wiring list ▸ New system disk; then its Screen"
+    - do: Insert the CD into the failed node
+      where: Wiring list ▸ Replace system disk, and then the server screen
       commands: [replaceSystemDisk]
       tests: [recovery-browser, backup]
-    - do: enter Setup in text mode
-      where: Screen, ENTER
+    - do: Start text-mode Setup
+      where: Server screen (press ENTER)
       tests: [recovery-browser, backup-console]
-    - do: F2
-      where: page Welcome to Setup
+    - do: Press F2
+      where: Welcome to Setup page
       tests: [recovery-browser, backup-console]
-    - do: insert the floppy
-      where: page of the floppies; it has to match the medium (A-2)
+    - do: Insert the ASR floppy disk
+      where: Floppy disk selection page. The disk must match the backup media (A-2)
       tests: [recovery-browser, recovery-cases]
-    - do: Setup prepares the recovery
-      where: page at work
+    - do: Wait while Setup prepares the recovery
+      where: Progress page
       commands: [restoreNode]
       tests: [recovery-browser, backup]
-    - do: a basic Windows is loaded
-      where: page at work
+    - do: Wait while a minimal version of Windows loads
+      where: Progress page
       tests: [administration-screens]
-    - do: files are copied, the computer restarts
-      where: page at work; the restart is not shown apart
+    - do: Wait while Setup copies files and restarts the computer
+      where: Progress page. The restart is not shown separately
       tests: [administration-screens]
-    - do: the place of the backup is asked for
-      where: asked for together with the floppy, before the work begins
+    - do: Wait to be prompted for the backup location
+      where: Setup asks for the location along with the floppy disk, before recovery begins
       tests: [recovery-browser]
-    - do: choose it
-      where: page of the media
+    - do: Select the backup
+      where: Media selection page
       tests: [recovery-browser, recovery-cases]
-    - do: Backup restores the system
-      where: page at work; then Windows starts and the node joins (A-7)
+    - do: Wait while Backup restores the system
+      where: Progress page. Windows then starts and the node rejoins the cluster (A-7)
       tests: [backup, recovery-cases]

@@ -1,265 +1,270 @@
-# What each page refuses, and the tests that show it. Every wizard is played once in a browser: forward, back with
-# everything kept, cancelled without a trace, and with what its pages refuse; where no browser shows a refusal, the
-# entry says so and names the test that does.
+# Lists the input that each page rejects and the tests that cover it. Each wizard has a browser test that
+# steps forward, checks that Back preserves input and that Cancel changes nothing, and enters invalid input.
+# If no browser test covers a rejection, the entry says so and names the test that does.
 - window: Open Connection
-  page: its dialog
-  refused: no name; nobody of that name
+  page: Dialog box
+  refused: Empty or unknown name
   tests: [resource-wizards]
 - window: Open Connection
-  page: its dialog
-  refused: no member; service not running; out of reach
+  page: Dialog box
+  refused: Computer is not a cluster member, is not running the Cluster service or is unreachable
   tests: [refused]
 - window: New Server Cluster
   page: Cluster Name and Domain
-  refused: empty, taken, characters, too long; unknown domain
+  refused: Empty, duplicate, invalid or overlong name; unknown domain
   tests: [cluster-wizards]
 - window: New Server Cluster
   page: Select Computer
-  refused: unknown computer
+  refused: Unknown computer
   tests: [cluster-wizards]
 - window: New Server Cluster
   page: Select Computer
-  refused: a node already, Windows not running
+  refused: Computer is already a node or is not running Windows
   tests: [refused]
 - window: Add Nodes
   page: Analyzing Configuration
-  refused: >-
-    an error among the findings: no way to the storage. Wrong edition and no or another domain are findings as
-    well
+  refused: Analysis error, such as no storage path, an unsupported edition, or a missing or different domain
   tests: [refused, domain, analysis]
 - window: New Server Cluster
   page: IP Address
-  refused: taken, wrong subnet
+  refused: Address is in use or in the wrong subnet
   tests: [cluster-wizards]
 - window: New Server Cluster
   page: Cluster Service Account
-  refused: unknown account, no password, wrong password
+  refused: Unknown account; missing or incorrect password
   tests: [cluster-wizards]
 - window: Add Nodes
   page: Select Computers
-  refused: unknown, a node already, in the list already, nobody chosen; Windows not running
+  refused: No computer selected; computer is unknown, already a node, already listed or not running Windows
   tests: [cluster-wizards, refused]
 - window: Add Nodes
   page: Cluster Service Account
-  refused: no password, wrong password
+  refused: Missing or incorrect password
   tests: [cluster-wizards]
 - window: Add Nodes
   page: Adding Nodes
-  refused: "the last computer is off when its turn comes: the others stay, nothing is left of it"
+  refused: Last computer is off when the wizard reaches it. It is rolled back, and the other nodes remain
   tests: [cluster-wizards, cluster-cases]
 - window: New Group
   page: New Group
-  refused: empty, taken, characters, too long
+  refused: Empty, duplicate, invalid or overlong name
   tests: [resource-wizards]
 - window: New Resource
   page: New Resource
   refused: >-
-    empty, taken (also for a Network Name), characters, too long; type of which there is one already; type
-    that the System Attendant makes
+    Empty, duplicate (including for a Network Name), invalid or overlong name; second resource of a
+    single-instance type; type that the System Attendant creates
   tests: [resource-wizards]
 - window: New Resource
   page: Dependencies
-  refused: Network Name without address; Print Spooler and System Attendant without disk
+  refused: Network Name without an IP address; Print Spooler or System Attendant without a disk
   tests: [resource-wizards]
 - window: New Resource
   page: TCP/IP Address Parameters
-  refused: address taken, wrong subnet; mask
+  refused: Address is in use or in the wrong subnet; invalid subnet mask
   tests: [resource-wizards]
 - window: New Resource
   page: Network Name Parameters
-  refused: empty, taken by a server or a resource, characters, too long
+  refused: Empty, invalid or overlong name; name is in use by a server or resource
   tests: [resource-wizards]
 - window: New Resource
   page: Disk Parameters
-  refused: a resource already
+  refused: Disk is already a cluster resource
   tests: [resource-wizards]
 - window: New Resource
   page: File Share Parameters
-  refused: no name, characters, too long; no path, no full path
+  refused: Empty, invalid or overlong name; missing or incomplete path
   tests: [resource-wizards]
 - window: New Resource
   page: Generic Application Parameters
-  refused: no command line; no current directory, no full path
+  refused: Missing command line; missing or incomplete current directory path
   tests: [resource-wizards]
 - window: New Resource, Cluster Application
   page: Generic Service Parameters, filled in
-  refused: no service name
+  refused: Missing service name
   tests: [resource-wizards, application-wizard-browser]
 - window: New Resource
   page: Generic Script Parameters
-  refused: no path, no full path
+  refused: Missing or incomplete path
   tests: [resource-wizards]
 - window: New Resource
   page: Print Spooler Parameters
-  refused: its dependencies are refused before it; no spool folder, no full path
+  refused: Missing or incomplete spool folder path (missing dependencies are rejected on an earlier page)
   tests: [resource-wizards]
 - window: File Share ▸ Properties
   page: Parameters
-  refused: no path, no full path
+  refused: Missing or incomplete path
   tests: [resource-wizards]
 - window: New Resource
   page: Registry Replication
-  refused: no such key
+  refused: Unknown registry key
   tests: [resource-wizards]
 - window: New Resource
-  page: Data Directory, the same page in Cluster Application
-  refused: empty, no path, not on a disk of the group
+  page: Data Directory (also in the Cluster Application Wizard)
+  refused: Path is empty, invalid or not on one of the group's disks
   tests: [application-wizard-browser]
 - window: Cluster Application
-  page: all pages
-  refused: see its test
+  page: All pages
+  refused: See the wizard's test
   tests: [application-wizard-browser]
 - window: Change Group
-  page: question
-  refused: answered with No
+  page: Confirmation prompt
+  refused: User clicks No
   tests: [resource-wizards]
 - window: Move Group
-  page: menu
-  refused: the node is not up; no other possible owner; not a possible owner of every resource
+  page: Menu
+  refused: Node is not up or is not a possible owner of every resource; no other possible owner
   tests: [refused, resource-wizards]
 - window: Rename
-  page: its dialog
-  refused: taken, characters, too long
+  page: Dialog box
+  refused: Duplicate, invalid or overlong name
   tests: [cluster-wizards]
 - window: Cluster IP Address ▸ Properties
   page: Parameters
-  refused: not while it is online
+  refused: Changes while the resource is online
   tests: [cluster-wizards]
 - window: Evict Node
-  page: question
-  refused: last node, Exchange left behind; answered with No
+  page: Confirmation prompt
+  refused: User clicks No at the warning that this is the last node and Exchange will remain installed
   tests: [cluster-wizards]
 - window: Initialize and Convert Disk
   page: Select Disks to Initialize
-  refused: no disk chosen
+  refused: No disk selected
   tests: [windows-wizards]
 - window: Computer Name Changes
-  page: its dialog
-  refused: no name; the clock is off; no domain controller can be reached; no such domain
+  page: Dialog box
+  refused: Empty name; clock skew; no reachable domain controller; unknown domain
   tests: [exchange-wizards, screens-of-windows]
 - window: Internet Protocol (TCP/IP) Properties
-  page: its dialog
-  refused: address taken or none of a host; mask; gateway; DNS server; a number above 255
+  page: Dialog box
+  refused: >-
+    Address is in use or is not a host address; invalid subnet mask, gateway or DNS server; octet above 255
   tests: [windows-wizards, screens-of-windows]
 - window: Reset Password
-  page: its dialog
-  refused: differ, too short
+  page: Dialog box
+  refused: Passwords do not match or are too short
   tests: [windows-wizards]
 - window: Windows Setup
   page: Computer Name and Administrator Password
-  refused: no name, characters, taken; passwords differ
+  refused: Empty, invalid or duplicate name; passwords do not match
   tests: [windows-wizards]
 - window: Windows Setup
   page: Networking Settings
-  refused: no workgroup, characters
+  refused: Empty or invalid workgroup name
   tests: [windows-wizards]
 - window: New Partition
   page: Assign Drive Letter or Path
-  refused: "letters in use are not offered; no folder below a root, a folder on C:"
+  refused: Path is not a folder below a drive root or is on drive C (letters in use are not offered)
   tests: [windows-wizards]
 - window: New Partition
   page: Format Partition
-  refused: label too long for FAT32, characters
+  refused: Label is too long for FAT32 or contains invalid characters
   tests: [windows-wizards]
 - window: New Object - User
   page: User names
-  refused: empty, taken, characters, too long
+  refused: Empty, duplicate, invalid or overlong name
   tests: [windows-wizards]
 - window: New Object - User
   page: Password
-  refused: differ, too short, boxes that exclude each other
+  refused: Passwords do not match or are too short; mutually exclusive check boxes
   tests: [windows-wizards]
 - window: iSCSI Initiator
   page: Add Target Portal
-  refused: nobody answers at the address
+  refused: Unreachable address
   tests: [screens-of-windows]
 - window: iSCSI Initiator
   page: Available Targets
-  refused: a target whose disks are in use is not logged off
+  refused: Logging off from a target whose disks are in use
   tests: [hardware-cases]
 - window: Windows Components
   page: Windows Components
-  refused: nothing new chosen
+  refused: No new component selected
   tests: [windows-wizards]
 - window: Exchange Setup
   page: License Agreement
-  refused: not agreed
+  refused: Agreement not accepted
   tests: [windows-wizards]
 - window: Exchange Setup
   page: Component Selection
-  refused: component missing, folder not local
+  refused: Missing component; folder is not on a local drive
   tests: [windows-wizards]
 - window: Exchange Setup
   page: Component Selection
-  refused: Exchange there already
+  refused: Exchange is already installed
   tests: [exchange-wizards]
 - window: Exchange Setup
   page: Prerequisites
-  refused: Windows components missing; Cluster service stopped; no MSDTC online; Setup at work on another node
+  refused: >-
+    Missing Windows components; Cluster service is stopped; MSDTC is not online; Setup is running on another
+    node
   tests: [windows-wizards]
 - window: Exchange Setup
   page: Prerequisites
   refused: >-
-    forest not prepared; not in the domain; no administrator of the node; Remove: service stopped, a virtual
-    server on the node
+    Forest is not prepared; node is not a domain member; user is not a local administrator; removal while the
+    service is stopped or the node hosts a virtual server
   tests: [exchange-wizards]
 - window: Exchange Setup
   page: Prerequisites
   refused: >-
-    too many virtual servers; Remove: the last node while a virtual server exists elsewhere; no role in the
-    organization
+    Too many virtual servers; removal from the last node while a virtual server exists elsewhere; user has no
+    role in the organization
   tests: [exchange-wizards]
 - window: Exchange Setup
   page: Prerequisites
   refused: >-
-    the name of a mail domain: not in a browser, for the domains of recipient policies come from the file of a
-    level (`smtpDomains`), no level of the course has any, and no console sets them
+    Name matches an SMTP domain. No browser test covers this, because recipient policy domains come from the
+    level file (`smtpDomains`), no built-in level defines any, and no console can set them
   tests: [virtual-server-cases]
 - window: Exchange Setup
   page: Administrator Account
-  refused: nobody, no such account
+  refused: Empty or unknown account name
   tests: [exchange-wizards]
 - window: Exchange Administration Delegation
   page: Users or Groups, Delegate Control
-  refused: nothing changed; the last Full Administrator; the user has no role; no name, no such account
+  refused: No changes; removing the last Full Administrator; user has no role; empty or unknown account name
   tests: [exchange-wizards]
 - window: Exchange Task Wizard
   page: Move Mailbox
-  refused: a server without another store
+  refused: Server has no other store
   tests: [exchange-wizards]
 - window: Exchange Task Wizard
   page: Task Schedule
-  refused: no time of day, to begin and to end
+  refused: Invalid start or end time
   tests: [exchange-wizards]
 - window: Automated System Recovery Preparation
   page: Backup Destination
-  refused: neither tape nor path; a drive that is not there
+  refused: Destination is neither a tape nor a path; drive does not exist
   tests: [recovery-browser]
-- window: Setup in text mode
-  page: floppy
-  refused: nothing put in
+- window: Text-mode Setup
+  page: Floppy disk selection
+  refused: No disk inserted
   tests: [recovery-browser]
-- window: Setup in text mode
-  page: media
-  refused: of another backup than the floppy; out of reach
+- window: Text-mode Setup
+  page: Media selection
+  refused: Media does not match the floppy disk or is unreachable
   tests: [recovery-browser]
 - window: Load-balanced cluster, New
   page: Cluster Parameters
-  refused: empty, address taken, mask, no full name; there is one already (menu)
+  refused: >-
+    Empty fields; address in use; invalid subnet mask; name is not fully qualified; cluster already exists
+    (checked in the menu)
   tests: [load-balancing-browser]
 - window: Load-balanced cluster, New
   page: Port Rules
-  refused: overlap; end below beginning; UDP without affinity
+  refused: Overlapping ranges; end port is below the start port; UDP without affinity
   tests: [load-balancing-browser]
 - window: Load-balanced cluster, New and Add Host
   page: Connect
-  refused: nobody answers, node of a cluster, another subnet, no static address; a host already
+  refused: >-
+    Computer is unreachable, is a server cluster node, is in a different subnet, has no static address or is
+    already a host
   tests: [load-balancing-browser]
 - window: Load-balanced cluster, Add Host
   page: Host Parameters
-  refused: priority taken
+  refused: Priority is in use
   tests: [load-balancing-browser]
-- window: Host Properties of Network Load Balancing Manager
+- window: Network Load Balancing Manager ▸ Host Properties
   page: Port Rules
-  refused: the host has rules of its own; nobody answers; UDP alone
+  refused: Host has its own port rules or is unreachable; UDP-only rule
   tests: [load-balancing-console]

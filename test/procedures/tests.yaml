@@ -1,4 +1,4 @@
-# The files behind the names in the column `tests` of the procedures beside this file.
+# Maps the names used in this folder's `tests` fields to test files.
 level-01: test/e2e/play-level-one-by-keyboard.test.ts
 cluster-wizards: test/e2e/wizards-cluster.test.ts
 resource-wizards: test/e2e/wizards-resources.test.ts

@@ -1,270 +1,270 @@
-# Procedures step by step, and the tests that play them. For people there is docs/procedures.md.
+# Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
 - procedure: Configure Exchange by the Cluster Application wizard
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [application-wizard-browser]
-    - do: select the cluster
-      where: tree, root (U-8)
+    - do: Select the cluster
+      where: Console tree root (U-8)
       tests: [application-wizard-browser, application-wizard]
-    - do: Configure Application
-      where: File, or the context menu
+    - do: Click Configure Application
+      where: File or context menu
       tests: [application-wizard-browser, application-wizard]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: Cluster Application Wizard (U-25)
       tests: [application-wizard-browser, application-wizard]
-    - do: Welcome
-      where: page Welcome
+    - do: Click Next
+      where: Welcome page
       tests: [application-wizard-browser, application-wizard]
-    - do: a new virtual server
-      where: page Select or Create a Virtual Server
+    - do: Select the option to create a virtual server
+      where: Select or Create a Virtual Server page
       tests: [application-wizard-browser, application-wizard]
-    - do: a new resource group (the source says resource)
-      where: page Resource Group for the Virtual Server
+    - do: Select the option to create a resource group (the original procedure says "resource")
+      where: Resource Group for the Virtual Server page
       tests: [application-wizard-browser, application-wizard]
-    - do: name of the group
-      where: page Resource Group Name
+    - do: Enter the group name
+      where: Resource Group Name page
       tests: [application-wizard-browser, application-wizard]
-    - do: its description
-      where: page Resource Group Name
+    - do: Enter the group description
+      where: Resource Group Name page
       tests: [application-wizard-browser, application-wizard]
-    - do: address, and network name
-      where: page Virtual Server Access Information
+    - do: Enter the IP address and network name
+      where: Virtual Server Access Information page
       tests: [application-wizard-browser, application-wizard]
-    - do: properties of group, address and name
-      where: page Advanced Properties for the Virtual Server
+    - do: Set the group, IP Address and Network Name properties
+      where: Advanced Properties for the Virtual Server page
       tests: [application-wizard-browser, application-wizard]
-    - do: no resource for the application
-      where: page Create Application Cluster Resource
+    - do: Select the option not to create an application resource
+      where: Create Application Cluster Resource page
       commands: [configureApplication]
       tests: [application-wizard]
-    - do: possible owners
-      where: resource ▸ Properties ▸ General
+    - do: Select the possible owners
+      where: Resource ▸ Properties ▸ General
       commands: [setResourceProperties]
       tests: [application-wizard]
-    - do: "the Network Name: the wizard has made it; a second one is refused"
-      where: New ▸ Resource, page Network Name Parameters
+    - do: Skip creating the Network Name resource. The wizard created it, and a duplicate is rejected
+      where: New ▸ Resource, Network Name Parameters page
       tests: [application-wizard]
-    - do: its DNS and Kerberos options, its dependency
-      where: resource ▸ Properties ▸ Parameters, Dependencies
+    - do: Set the Network Name resource's DNS options, Kerberos options and dependency
+      where: Resource ▸ Properties ▸ Parameters, Dependencies
       commands: [setResourceProperties]
       tests: [application-wizard]
-    - do: bring the group online
-      where: context menu ▸ Bring Online
+    - do: Bring the group online
+      where: Context menu ▸ Bring Online
       commands: [onlineGroup]
       tests: [application-wizard]
-    - do: the disk comes into the group
-      where: resource ▸ Change Group (E-28)
+    - do: Move the disk into the group
+      where: Resource ▸ Change Group (E-28)
       commands: [changeResourceGroup]
       tests: [application-wizard]
-    - do: the System Attendant
+    - do: Add the System Attendant resource
       where: New ▸ Resource (U-26)
       tests: [application-wizard]
-    - do: its type
-      where: page New Resource
+    - do: Select the resource type
+      where: New Resource page
       tests: [application-wizard]
-    - do: depend on name and disk
-      where: page Dependencies (E-11)
+    - do: Add dependencies on the network name and the disk
+      where: Dependencies page (E-11)
       tests: [application-wizard]
-    - do: administrative group and routing group
-      where: pages of the same names
+    - do: Select the administrative group and routing group
+      where: Administrative group and routing group pages
       tests: [application-wizard]
-    - do: data directory
-      where: page Data Directory (E-32), Summary
+    - do: Enter the data directory
+      where: Data Directory (E-32) and Summary pages
       commands: [createResource]
       tests: [application-wizard]
 - procedure: Create the group of an Exchange virtual server
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: New Group
+    - do: Add a group
       where: Groups ▸ New ▸ Group (U-23)
       tests: [level-01]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: New Group
       tests: [level-01]
-    - do: name
-      where: page New Group
+    - do: Enter a name
+      where: New Group page
       tests: [level-01, by-hand]
-    - do: description
-      where: page New Group
+    - do: Enter a description
+      where: New Group page
       tests: [by-hand]
-    - do: preferred owners
-      where: page Preferred Owners (P-5)
+    - do: Select the preferred owners
+      where: Preferred Owners page (P-5)
       tests: [by-hand]
-    - do: Finish
-      where: last page, Finish
+    - do: Click Finish
+      where: Last page
       commands: [createGroup]
       tests: [level-01, by-hand]
-    - do: the group is listed; it is no virtual server yet (G-9)
-      where: tree
+    - do: Verify that the group appears. It is not yet a virtual server (G-9)
+      where: Console tree
       tests: [level-01, by-hand]
 - procedure: Create the IP Address resource
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: open Groups
-      where: tree
+    - do: Expand Groups
+      where: Console tree
       tests: [level-01]
-    - do: New Resource on the group
-      where: context menu ▸ New ▸ Resource
+    - do: Add a resource to the group
+      where: Context menu ▸ New ▸ Resource
       tests: [level-01]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: New Resource (U-24)
       tests: [level-01, by-hand]
-    - do: name
-      where: page New Resource
+    - do: Enter a name
+      where: New Resource page
       tests: [level-01, by-hand]
-    - do: description
-      where: page New Resource
+    - do: Enter a description
+      where: New Resource page
       tests: [by-hand]
-    - do: type
-      where: page New Resource
+    - do: Select the resource type
+      where: New Resource page
       tests: [level-01, by-hand]
-    - do: the group is the right one
-      where: page New Resource
+    - do: Verify that the correct group is selected
+      where: New Resource page
       tests: [by-hand]
-    - do: possible owners
-      where: page Possible Owners
+    - do: Select the possible owners
+      where: Possible Owners page
       tests: [by-hand]
-    - do: no dependencies
-      where: page Dependencies
+    - do: Leave the dependency list empty
+      where: Dependencies page
       tests: [level-01, by-hand]
-    - do: address
-      where: page TCP/IP Address Parameters (E-26)
+    - do: Enter the IP address
+      where: TCP/IP Address Parameters page (E-26)
       tests: [level-01, by-hand]
-    - do: mask
-      where: page TCP/IP Address Parameters
+    - do: Enter the subnet mask
+      where: TCP/IP Address Parameters page
       tests: [level-01, by-hand]
-    - do: public network
-      where: page TCP/IP Address Parameters
+    - do: Select the public network
+      where: TCP/IP Address Parameters page
       tests: [level-01, by-hand]
-    - do: Finish
-      where: last page, Finish
+    - do: Click Finish
+      where: Last page
       commands: [createResource]
       tests: [level-01, by-hand]
 - procedure: Create the Network Name resource
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: open Groups
-      where: tree
+    - do: Expand Groups
+      where: Console tree
       tests: [level-01]
-    - do: New Resource on the group
-      where: context menu ▸ New ▸ Resource
+    - do: Add a resource to the group
+      where: Context menu ▸ New ▸ Resource
       tests: [level-01]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: New Resource
       tests: [level-01, by-hand]
-    - do: name
-      where: page New Resource
+    - do: Enter a name
+      where: New Resource page
       tests: [level-01, by-hand]
-    - do: description
-      where: page New Resource
+    - do: Enter a description
+      where: New Resource page
       tests: [by-hand]
-    - do: type
-      where: page New Resource
+    - do: Select the resource type
+      where: New Resource page
       tests: [level-01, by-hand]
-    - do: the group is the right one
-      where: page New Resource
+    - do: Verify that the correct group is selected
+      where: New Resource page
       tests: [by-hand]
-    - do: possible owners
-      where: page Possible Owners
+    - do: Select the possible owners
+      where: Possible Owners page
       tests: [by-hand]
-    - do: depend on the address
-      where: page Dependencies (E-9)
+    - do: Add a dependency on the IP address
+      where: Dependencies page (E-9)
       tests: [level-01, by-hand]
-    - do: Next
-      where: page Dependencies
+    - do: Click Next
+      where: Dependencies page
       tests: [level-01, by-hand]
-    - do: name on the network
-      where: page Network Name Parameters (E-27)
+    - do: Enter the network name
+      where: Network Name Parameters page (E-27)
       tests: [level-01, by-hand]
-    - do: Finish
-      where: last page, Finish
+    - do: Click Finish
+      where: Last page
       commands: [createResource]
       tests: [level-01, by-hand]
 - procedure: Create the disk resource
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: open Groups
-      where: tree
+    - do: Expand Groups
+      where: Console tree
       tests: [level-01]
-    - do: New Resource on the group
-      where: context menu ▸ New ▸ Resource
+    - do: Add a resource to the group
+      where: Context menu ▸ New ▸ Resource
       tests: [screens]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: New Resource
       tests: [screens, by-hand]
-    - do: name
-      where: page New Resource
+    - do: Enter a name
+      where: New Resource page
       tests: [screens, by-hand]
-    - do: description
-      where: page New Resource
+    - do: Enter a description
+      where: New Resource page
       tests: [by-hand]
-    - do: type
-      where: page New Resource
+    - do: Select the resource type
+      where: New Resource page
       tests: [screens, by-hand]
-    - do: the group is the right one
-      where: page New Resource
+    - do: Verify that the correct group is selected
+      where: New Resource page
       tests: [by-hand]
-    - do: possible owners
-      where: page Possible Owners
+    - do: Select the possible owners
+      where: Possible Owners page
       tests: [by-hand]
-    - do: no dependencies
-      where: page Dependencies
+    - do: Leave the dependency list empty
+      where: Dependencies page
       tests: [by-hand]
-    - do: disk
-      where: page Disk Parameters (E-28)
+    - do: Select the disk
+      where: Disk Parameters page (E-28)
       tests: [screens, by-hand, resource-wizards]
-    - do: Finish
-      where: last page, Finish
+    - do: Click Finish
+      where: Last page
       commands: [createResource]
       tests: [by-hand]
 - procedure: Create the System Attendant resource
   steps:
-    - do: open Cluster Administrator
+    - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
       tests: [level-01]
-    - do: open Groups
-      where: tree
+    - do: Expand Groups
+      where: Console tree
       tests: [level-01]
-    - do: New Resource on the group
-      where: context menu ▸ New ▸ Resource
+    - do: Add a resource to the group
+      where: Context menu ▸ New ▸ Resource
       tests: [level-01]
-    - do: the wizard opens
+    - do: Wait for the wizard to open
       where: New Resource (U-26)
       tests: [level-01, by-hand]
-    - do: name
-      where: page New Resource
+    - do: Enter a name
+      where: New Resource page
       tests: [level-01, by-hand]
-    - do: description
-      where: page New Resource
+    - do: Enter a description
+      where: New Resource page
       tests: [by-hand]
-    - do: type
-      where: page New Resource
+    - do: Select the resource type
+      where: New Resource page
       tests: [level-01, by-hand]
-    - do: the group is the right one
-      where: page New Resource
+    - do: Verify that the correct group is selected
+      where: New Resource page
       tests: [by-hand]
-    - do: possible owners
-      where: page Possible Owners
+    - do: Select the possible owners
+      where: Possible Owners page
       tests: [by-hand]
-    - do: depend on name and disk
-      where: page Dependencies (E-11)
+    - do: Add dependencies on the network name and the disk
+      where: Dependencies page (E-11)
       tests: [level-01, by-hand]
-    - do: Next
-      where: pages of the administrative group and the routing group
+    - do: Click Next
+      where: Administrative group and routing group pages
       tests: [level-01, by-hand]
-    - do: data directory
-      where: page Data Directory (E-32)
+    - do: Enter the data directory
+      where: Data Directory page (E-32)
       tests: [level-01, by-hand]
-    - do: Finish
-      where: page Summary
+    - do: Click Finish
+      where: Summary page
       commands: [createResource]
       tests: [level-01, by-hand]

@@ -1,92 +1,95 @@
-# Procedures step by step, and the tests that play them. For people there is docs/procedures.md.
+# Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
 - procedure: Install a service pack of Windows
   steps:
-    - do: move the groups of the node away
-      where: group ▸ Move Group. What the node still owns is warned of
+    - do: Move all groups off the node
+      where: Group ▸ Move Group. Setup warns about any groups that the node still owns
       commands: [moveGroup]
       tests: [service-packs]
-    - do: start Setup from the CD
-      where: Windows CD ▸ Service Pack Setup, pages Welcome and Service Pack, from CDs that the level names
+    - do: Start Setup from the CD
+      where: >-
+        Windows CD ▸ Service Pack Setup, Welcome and Service Pack pages. The level determines which CDs are
+        available
       commands: [installServicePack]
       tests: [service-packs, screens-of-windows]
-    - do: restart
-      where: last page, unless Do not restart now is ticked
+    - do: Restart the node
+      where: Last page, unless "Do not restart now" is selected
       commands: [restartComputer]
       tests: [service-packs]
-    - do: look what is there
+    - do: Verify the installed service pack
       where: >-
-        System ▸ General; systeminfo at the Command Prompt; Analyzing Configuration warns where nodes differ
+        System ▸ General, or systeminfo at the command prompt. Analyzing Configuration warns if the nodes
+        differ
       tests: [service-packs]
 - procedure: Set the clock of a server
   steps:
-    - do: see what it shows
+    - do: Check the server's time
       where: >-
-        taskbar; Control Panel ▸ Date and Time; time at the prompt. Event Viewer and cluster.log have the
-        times of the computer's own clock
+        Taskbar, Control Panel ▸ Date and Time, or the time command. Event Viewer and cluster.log take their
+        timestamps from the local clock
       tests: [clocks]
-    - do: see what the domain has
+    - do: Check the domain's time
       where: "`net time`"
       tests: [clocks]
-    - do: set it by hand
+    - do: Set the time manually
       where: Date and Time, or `time HH:MM:SS`
       commands: [setClock]
       tests: [clocks, screens-of-windows]
-    - do: or take the time of the domain
-      where: "`w32tm /resync`, `net time \\\\DC1 /set` from outside of it"
+    - do: Alternatively, synchronize with the domain
+      where: "`w32tm /resync`, or `net time \\\\DC1 /set` if the server is not a domain member"
       commands: [synchronizeClock]
       tests: [clocks, clocks-and-letters]
 - procedure: Take the drive letter off a volume
   steps:
-    - do: see which volume is where
+    - do: Check where each volume is mounted
       where: Disk Management; mountvol at the prompt
       tests: [mountvol]
-    - do: remove the letter
+    - do: Remove the drive letter
       where: >-
-        Change Drive Letter and Paths, with a question; `mountvol S: /d`. Stores of Exchange with files there
-        are dismounted
+        Change Drive Letter and Paths (asks for confirmation), or `mountvol S: /d`. Exchange stores that have
+        files on the volume are dismounted
       commands: [removeDriveLetter]
       tests: [drive-letters, screens-of-windows]
-    - do: give it another one, or the old one back
+    - do: Assign a new drive letter or restore the old one
       where: "Change Drive Letter and Paths; `mountvol T: VOLUME`"
       commands: [changeDriveLetter]
       tests: [drive-letters, mountvol]
-    - do: mount the stores again
-      where: Exchange System Manager ▸ store ▸ Mount Store, once the path leads somewhere
+    - do: Remount the stores
+      where: Exchange System Manager ▸ store ▸ Mount Store, once the path is valid again
       commands: [mountStore]
       tests: [drive-letters]
 - procedure: Reach an array over the LAN
   steps:
-    - do: an array with iSCSI ports, a LAN cable from it and from an adapter of each node
-      where: parts shelf, room or wiring list
+    - do: Install an iSCSI array, and connect it and one adapter on each node to the LAN
+      where: Parts shelf, rack room or wiring list
       commands: [placeDevice, connectCable]
       tests: [level-09]
-    - do: addresses of its ports
-      where: room ▸ array ▸ Settings ▸ iSCSI ports
+    - do: Assign IP addresses to the array's ports
+      where: Rack room ▸ array ▸ Settings ▸ iSCSI ports
       commands: [setPortalAddress]
       tests: [iscsi, screens-of-windows]
-    - do: an address in the same subnet for each node
+    - do: Assign each node an address in the same subnet
       where: Network Connections
       commands: [configureConnection]
       tests: [iscsi]
-    - do: iSCSI Initiator
+    - do: Open iSCSI Initiator
       where: Start ▸ Control Panel ▸ iSCSI Initiator; iscsicli at the prompt
       tests: [screens-of-windows, iscsi]
-    - do: add the portal
-      where: page Target Portals ▸ Add
+    - do: Add the target portal
+      where: Target Portals page ▸ Add
       commands: [addTargetPortal, removeTargetPortal]
       tests: [screens-of-windows, iscsi]
-    - do: log on to the target, for every start of Windows
-      where: page Available Targets ▸ Log On
+    - do: Log on to the target and make the connection persistent
+      where: Available Targets page ▸ Log On
       commands: [logOnTarget, logOffTarget]
       tests: [screens-of-windows, hardware-cases]
-    - do: look over what lasts
-      where: page Persistent Targets
+    - do: Review the persistent targets
+      where: Persistent Targets page
       commands: [removePersistentTarget]
       tests: [screens-of-windows, hardware-cases]
-    - do: who sees which disk
-      where: room ▸ array ▸ Settings ▸ Disks
+    - do: Configure LUN masking
+      where: Rack room ▸ array ▸ Settings ▸ Disks
       commands: [setLunMask]
       tests: [hardware-cases]
-    - do: disks, cluster and nodes as above
+    - do: Prepare the disks, create the cluster and add nodes as usual
       where: Disk Management, Cluster Administrator
       tests: [level-09]

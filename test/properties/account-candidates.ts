@@ -20,7 +20,7 @@ const memberships: Make = (world, pick) => [
   { type: 'addToGroup', group: one(domainGroups, pick), account: someone(pick) },
 ];
 
-/** Who is logged on, and what accounts may do. */
+/** Generates logon and permission commands. */
 export const accountMakers = {
   logOn: (world, pick) =>
     each(world, (node) => {

@@ -7,7 +7,7 @@ const each = (world: World, make: (node: string) => Command): readonly Command[]
 
 const media = ['Tape', 'Tape', 'C:\\Backup.bkf', 'S:\\Backup.bkf', 'nowhere'] as const;
 
-/** Backups and what comes of them, on every computer. */
+/** Generates backup and restore commands for every computer. */
 export const backupMakers = {
   backUpNode: (world, pick) =>
     each(world, (node) => ({

@@ -29,7 +29,7 @@ const named = (table: readonly { readonly name: string }[]): Names => table.map(
 const nodeNames = (world: World): Names => named(rows(world, 'node'));
 const groupNames = (world: World): Names => [...named(rows(world, 'group')), 'No such group'];
 const resourceNames = (world: World): Names => [...named(rows(world, 'resource')), 'No such resource'];
-/** A store may stay pending for ever (E-47): what Exchange does is not scripted. */
+/** Exchange resources are not scripted, because a store can stay pending indefinitely (E-47). */
 const plainNames = (world: World): Names =>
   named(rows(world, 'resource').filter(({ resourceType }) => !resourceType.startsWith('Microsoft ')));
 const vendorKey = (pick: number): string => `Software\\Vendor ${pick % 3}`;
@@ -45,7 +45,8 @@ function pluggable(world: World, pick: number): readonly Command[] {
   const right = plugTargets(world, from, 'auto').flatMap(({ port: to, cableKind, verdict }) =>
     verdict.ok ? [{ type: 'connectCable' as const, cableKind, from, to }] : [],
   );
-  // A straight cable between two adapters, and an adapter in itself: what goes wrong in practice.
+  // Also include common mistakes: a straight-through cable between two adapters, or an adapter connected to
+  // itself.
   return [...right, { type: 'connectCable', cableKind: 'lan', from, to: one(free, pick + 1).id }];
 }
 
@@ -54,7 +55,10 @@ function ownersFor(world: World, pick: number): string[] {
   return one([[], known, known.toReversed(), known.slice(0, 1), known.slice(1)], pick);
 }
 
-/** A virtual server in a new group or in one that is there, or only an application in one that is a virtual server, or is not. */
+/**
+ * Generates commands that create a virtual server in a new or existing group, or add an application to a
+ * group that may not be a virtual server.
+ */
 function newApplications(world: World, pick: number): readonly Command[] {
   const type = 'configureApplication' as const;
   const group = one(groupNames(world), pick);
@@ -117,7 +121,7 @@ function groupPolicy(world: World, pick: number): readonly Command[] {
   return each(groupNames(world), (group) => ({
     type: 'setGroupProperties',
     group,
-    // The quorum would go back for ever to a node that comes up and cannot reach it.
+    // Otherwise the quorum would fail back endlessly to a node that starts but cannot reach it.
     failback: group === 'Cluster Group' ? { kind: 'prevent' } : failback,
     preferredOwners: ownersFor(world, pick),
     failoverThreshold: pick % 4,
@@ -125,13 +129,13 @@ function groupPolicy(world: World, pick: number): readonly Command[] {
   }));
 }
 
-/** An account that exists, or one that does not. */
+/** Returns the first account's credentials, or placeholders if no account exists. */
 function credentials(world: World): { readonly account: string; readonly password: string } {
   const [known] = rows(world, 'account');
   return { account: known?.name ?? 'clussvc', password: known?.password ?? 'Str0ng!pass' };
 }
 
-/** For each command what it could be about in this world; some of it is refused. */
+/** Generates candidate commands of every type for a world. Some candidates are deliberately invalid. */
 const makers: { readonly [T in CommandType]: Make } = {
   ...accountMakers,
   ...diskMakers,
@@ -344,7 +348,7 @@ const makers: { readonly [T in CommandType]: Make } = {
   ],
 };
 
-/** What a family offers in this world, beginning with the type and the thing that the number says. */
+/** Yields all candidate commands in a family. `pick` selects the command type and target to start with. */
 export function* candidates(world: World, family: keyof typeof families, pick: number): Generator<Command> {
   const types: readonly CommandType[] = families[family];
   const detail = Math.trunc(pick / types.length);

@@ -22,7 +22,7 @@ const configureConnection: Make = (world, pick) => {
   );
 };
 
-/** What can be set on the network connections of a server. */
+/** Generates commands that configure a server's network connections. */
 export const connectionMakers = {
   configureConnection,
   setConnectionEnabled: (world, pick) =>

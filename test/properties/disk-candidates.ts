@@ -8,7 +8,7 @@ type Make = (world: World, pick: number) => readonly Command[];
 const disksOn = (world: World, make: (node: string, disk: number) => Command): readonly Command[] =>
   nodeNames(world).flatMap((node) => rows(world, 'disk').map(({ number }) => make(node, number)));
 
-/** What Disk Management does, on every computer and with every shared disk. */
+/** Generates Disk Management commands for every computer and shared disk. */
 export const diskMakers = {
   initialiseDisk: (world) => disksOn(world, (node, disk) => ({ type: 'initialiseDisk', node, disk })),
   formatVolume: (world, pick) =>

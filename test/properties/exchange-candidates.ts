@@ -12,7 +12,7 @@ const nodeNames = (world: World): readonly string[] => rows(world, 'node').map((
 const each = (names: readonly string[], make: (name: string) => Command): readonly Command[] =>
   names.map(make);
 
-/** The System Attendants, and something that is none. */
+/** Returns the System Attendant resource names, plus one resource of another type. */
 const attendants = (world: World): readonly string[] => [
   ...rows(world, 'resource')
     .filter(({ resourceType }) => resourceType === 'Microsoft Exchange System Attendant')
@@ -22,7 +22,7 @@ const attendants = (world: World): readonly string[] => [
 
 type Make = (world: World, pick: number) => readonly Command[];
 
-/** What Exchange Setup does and what it wants to find, on every computer. */
+/** Generates commands for Exchange Setup and its prerequisites on every computer. */
 export const exchangeMakers = {
   setServiceStartType: (world, pick) =>
     each(nodeNames(world), (node) => ({

@@ -175,8 +175,8 @@ export const families = {
 };
 type Listed = (typeof families)[keyof typeof families][number];
 
-/** Every command is in some family: a new one that is not does not compile. */
+/** Fails to compile if a command type does not belong to a family. */
 const complete: [Exclude<CommandType, Listed>] extends [never] ? true : never = true;
 
-/** Kinds of command that a step can choose from. */
+/** The command families from which a random step can choose. */
 export const commandFamilies = complete ? (Object.keys(families) as readonly (keyof typeof families)[]) : [];

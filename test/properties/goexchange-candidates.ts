@@ -13,7 +13,7 @@ type Make = (world: World, pick: number) => readonly Command[];
 
 const nodes = (world: World) => rows(world, 'node').map(({ name }) => ({ node: name }));
 
-/** Every job of every node, and one that nobody has. */
+/** Returns the jobs on each node, plus a nonexistent job. */
 const jobs = (world: World) =>
   rows(world, 'node').flatMap(({ name: node, goexchange }) =>
     [...(goexchange?.jobs ?? []), { name: 'No such job' }].map(({ name: job }) => ({ node, job })),
@@ -28,7 +28,9 @@ const licensings = (world: World, pick: number) =>
 const clockIn = ({ startsAtMs, now }: World, minutes: number): string =>
   new Date(startsAtMs + now + minutes * 60_000).toISOString().slice(11, 16);
 
-/** What GOexchange and its installer do. Plans begin soon, so that a run sees them. */
+/**
+ * Generates GOexchange commands, including installation. Schedules start soon enough to trigger during a run.
+ */
 export const goExchangeMakers = {
   installGoExchange: (world, pick) =>
     licensings(world, pick).map((at) => ({ type: 'installGoExchange', ...at })),

@@ -3,10 +3,10 @@ import { builtInLevels } from '../../src/cli/load-level.ts';
 import { levelCalled } from '../levels/support.ts';
 import { excesses, type Plan, playWith, practices } from './good-practice.ts';
 
-/** Without it each level is played once, with one of the practices. */
+/** If the variable is not set, each level is played once with a single drill. */
 const SEEDS = Number(process.env['GOOD_PRACTICE_SEEDS'] ?? 0);
 
-/** Before the first fault there is no time for it, or no second node, or no fault strikes. */
+/** Levels that have no fault, or that lack the time or a second node for a drill before the first fault. */
 const withoutPractice = [
   '00-first-five-minutes',
   '05-a-log-that-lies',
@@ -25,12 +25,14 @@ const withoutPractice = [
   '40-comes-and-goes',
   '41-a-helping-hand',
 ];
-/** The later steps of the solution, or the goals, count on what stands where: groups that were moved come home. */
+/**
+ * Levels whose objectives or later solution steps depend on group placement. Drills must move groups back.
+ */
 const fromHome = ['15-in-a-ring', '21-nobody-takes-everything'];
 
 const levels = builtInLevels().filter((id) => !withoutPractice.includes(id));
 
-/** Plays a level with all plans on all seeds, or with one plan, and tells what came of each. */
+/** Plays a level with every plan and seed, or with one plan by default, and returns the results. */
 function play(id: string, plans: Readonly<Record<string, Plan>>) {
   const all = Object.entries(plans).filter(
     ([name]) => !fromHome.includes(id) || !['moves', 'service'].includes(name),
@@ -44,7 +46,7 @@ function play(id: string, plans: Readonly<Record<string, Plan>>) {
 }
 
 describe.each(levels)('level %s', (id) => {
-  it('is won with gold by whoever tries before the first fault whether things work', () => {
+  it('still awards gold after a routine drill before the first fault', () => {
     const runs = play(id, practices);
     const others = runs.filter(({ report, refused }) => report.medal !== 'gold' || refused.length > 0);
     expect(others.map(({ run, report, refused }) => [run, report.medal, ...refused])).toEqual([]);
@@ -53,8 +55,8 @@ describe.each(levels)('level %s', (id) => {
 });
 
 describe.each(levels.filter((_, index) => SEEDS > 0 || index % 5 === 3))('level %s', (id) => {
-  it('brings no gold to whoever does more than that', () => {
-    // Where the fault came first, it was not more.
+  it('does not award gold after an excessive drill', () => {
+    // A drill that the fault interrupted does not count as excessive.
     const runs = play(id, excesses).filter(({ isDone }) => isDone);
     expect(runs.length).toBeGreaterThan(0);
     expect(runs.filter(({ report }) => report.medal === 'gold').map(({ run }) => run)).toEqual([]);

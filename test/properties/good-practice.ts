@@ -6,10 +6,10 @@ import { createSession, runScript, type Session } from '#session';
 
 const MINUTE = 60_000;
 
-/** A command that is chosen when its time has come; null when there is nothing to do after all. */
+/** Chooses a command when the step is due. Returns null if no action is needed. */
 type Act = (session: Session) => Command | null | 'impossible';
 
-/** Owners by group when the practice begins. */
+/** The owner of each group at the start of the drill. */
 type Homes = ReadonlyMap<string, string>;
 
 function ownerOf(world: World, group: string): string {
@@ -22,7 +22,9 @@ const isCalm = (world: World): boolean =>
     (group) => !groupBusy(world, group.id) && groupState(world, group) !== 'Pending',
   );
 
-/** Whether the group runs there a few minutes after the move: an administrator knows, a test has to try. */
+/**
+ * Tries the move in a forked session and returns whether the group is running on `node` a few minutes later.
+ */
 function runsThere(session: Session, command: Command, group: string, node: string): boolean {
   const { events, now } = session.frame().world;
   const copy = session.fork(now);
@@ -56,11 +58,11 @@ const give =
   () =>
     command;
 
-/** What a plan is made from. */
+/** The groups, node and store on which a drill operates. */
 interface Room {
   readonly homes: Homes;
   readonly groups: readonly string[];
-  /** The group of the first virtual server, and the node on which it is. */
+  /** The group of the first virtual server. `node` is its owner. */
   readonly mail: string;
   readonly node: string;
   readonly store: string;
@@ -71,7 +73,7 @@ const stopAndStart = ({ node }: Room): readonly Act[] => [
   give({ type: 'startClusterService', node }),
 ];
 
-/** What a careful administrator may do once before anything has failed. */
+/** Drills that a careful administrator might run once, before any failure. */
 export const practices = {
   moves: ({ groups }) => groups.map(away),
   movesHome: ({ groups, homes }) => groups.flatMap((group) => [away(group), home(group, homes)]),
@@ -86,7 +88,7 @@ export const practices = {
   ],
 } satisfies Record<string, (room: Room) => readonly Act[]>;
 
-/** What nobody should do while people work. */
+/** Drills that are too disruptive for working hours. */
 export const excesses = {
   twice: ({ mail, homes }) => [away(mail), home(mail, homes), away(mail), home(mail, homes)],
   offline: ({ mail }) => [
@@ -102,7 +104,7 @@ export const excesses = {
   ],
 } satisfies Record<string, (room: Room) => readonly Act[]>;
 
-/** One of the plans. */
+/** Builds the steps of a drill. */
 export type Plan = (room: Room) => readonly Act[];
 
 function roomOf(world: World): Room {
@@ -116,7 +118,10 @@ function roomOf(world: World): Room {
   return { homes, groups, mail, node: homes.get(mail) ?? '', store: store?.name ?? '' };
 }
 
-/** Somebody who carries out a plan, one command a minute, when the solution has built all that it builds before the first fault. */
+/**
+ * Runs a drill at one command per minute, starting after the last solution step that precedes the first
+ * fault.
+ */
 class Administrator {
   readonly refused: string[] = [];
   given = 0;
@@ -131,7 +136,7 @@ class Administrator {
     this.plan = plan;
   }
 
-  /** Whether the whole plan was carried out. */
+  /** Whether every step of the drill was performed. */
   get isDone(): boolean {
     return this.acts?.length === 0 && this.leftOut === 0;
   }
@@ -161,7 +166,7 @@ const hasStruck = ({ events }: World): boolean => events.some(({ type }) => type
 
 const counted = new Map<string, number>();
 
-/** Steps of the solution that come before the first fault. */
+/** Counts the solution steps that precede the first fault. */
 function stepsBeforeFault(level: ProvableLevel, seed: number): number {
   const key = `${level.id} ${seed}`;
   const known = counted.get(key);
@@ -174,7 +179,7 @@ function stepsBeforeFault(level: ProvableLevel, seed: number): number {
   return steps;
 }
 
-/** Plays the solution with a plan carried out before the first fault. */
+/** Plays the reference solution and inserts a drill before the first fault. */
 export function playWith(level: ProvableLevel, seed: number, plan: Plan) {
   const session = createSession({ level, seed });
   const administrator = new Administrator(session, plan);
@@ -196,7 +201,7 @@ export function playWith(level: ProvableLevel, seed: number, plan: Plan) {
       ...administrator.refused,
       ...refused.map(({ command, verdict }) => `${command.type}: ${verdict.reason}`),
     ],
-    /** Whether there was an opportunity, and time for all of it. */
+    /** Whether the whole drill was possible and finished in time. */
     isDone: administrator.isDone,
     given: administrator.given,
   };

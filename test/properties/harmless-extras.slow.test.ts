@@ -14,10 +14,10 @@ import {
   withOtherNames,
 } from './harmless-extras.ts';
 
-/** For each level. `EXTRA_WAYS` asks for more. */
+/** The number of variations per level. Set `EXTRA_WAYS` to test more. */
 const WAYS = Number(process.env['EXTRA_WAYS'] ?? 16);
 
-/** Has somebody do extras between the commands of a session. */
+/** Patches the session to submit extra commands between its regular ones. */
 function addExtras(session: Session, extras: readonly Extra[], done: Set<ExtraKind>): void {
   const submit = session.submit.bind(session);
   let given = 0;
@@ -35,7 +35,9 @@ function addExtras(session: Session, extras: readonly Extra[], done: Set<ExtraKi
   };
 }
 
-/** Plays the solution another way; null where that order cannot be played. */
+/**
+ * Plays a variation of the reference solution. Returns null if the steps were reordered and one was rejected.
+ */
 function play(level: ProvableLevel, way: OtherWay, done: Set<ExtraKind>) {
   const { reference } = dealLevel(level, way.seed);
   const named = way.otherNames ? withOtherNames(reference) : reference;
@@ -54,7 +56,7 @@ function play(level: ProvableLevel, way: OtherWay, done: Set<ExtraKind>) {
 }
 
 describe.each(builtInLevels())('level %s', (id) => {
-  it('is won with gold by whoever does some harmless thing besides, calls things otherwise, or goes in another order', () => {
+  it('awards gold despite harmless extra commands, different names or reordered steps', () => {
     const level = levelCalled(id);
     const done = new Set<ExtraKind>();
     let played = 0;
@@ -68,7 +70,7 @@ describe.each(builtInLevels())('level %s', (id) => {
       { numRuns: WAYS, seed: 11 },
     );
     expect(played).toBeGreaterThan(WAYS / 3);
-    // The solution of a drawn case may be a single step, around which little can be done.
+    // A variant's solution may have only one step, which leaves few opportunities for extra commands.
     expect(done.size).toBeGreaterThanOrEqual(levelCalled(id).twists === undefined ? 3 : 2);
   });
 });

@@ -13,7 +13,7 @@ const plain = {
   dependsOn: [] as string[],
 };
 
-/** What one can do besides without any harm; each gives the commands for it that a world offers. */
+/** Harmless actions that no solution requires. Each returns its candidate commands for a world. */
 const extras = {
   user: () => [
     {
@@ -53,7 +53,7 @@ const extras = {
     );
     const kindOf = (device: string) => rows(world, 'device').find(({ id }) => id === device)?.deviceKind;
     const from = free.filter(({ device }) => kindOf(device) === 'domainController');
-    // The last sockets of a switch: those that a plan leaves free.
+    // Start with the last switch ports, which solutions leave unused.
     const to = free.filter(({ device }) => kindOf(device) === 'lanSwitch').reverse();
     return from.flatMap((one) =>
       to.map((other) => ({ type: 'connectCable', cableKind: 'lan', from: one.id, to: other.id })),
@@ -70,37 +70,41 @@ const extras = {
     })),
 } satisfies Record<string, (world: World) => readonly Command[]>;
 
-/** A kind of harmless extra. */
 export type ExtraKind = keyof typeof extras;
 const kinds = Object.keys(extras) as readonly ExtraKind[];
 
-/** An extra, tried after the step of this number and then after every further one until it is allowed. */
+/**
+ * An extra action that is attempted after step `afterStep` and after each later step until it is accepted.
+ */
 export interface Extra {
   readonly kind: ExtraKind;
   readonly afterStep: number;
 }
 
-/** The extra's command in this world; null while it is not to be had. */
+/** Returns a valid command for the extra action, or null if none is currently allowed. */
 export function extraCommand(world: World, kind: ExtraKind): Command | null {
   return extras[kind](world).find((command) => queryCommand(world, command).ok) ?? null;
 }
 
-/** Which things of a script get other names: the field that gives the name, and the fields that speak of it. */
+/**
+ * The objects to rename: `field` defines the name, `referencedBy` lists the fields that refer to it, and
+ * `other` is the new name's prefix.
+ */
 const namings: Partial<
   Record<
     CommandType,
-    { readonly field: string; readonly spokenOfAs: readonly string[]; readonly other: string }
+    { readonly field: string; readonly referencedBy: readonly string[]; readonly other: string }
   >
 > = {
-  createCluster: { field: 'cluster', spokenOfAs: ['cluster'], other: 'POST' },
-  createGroup: { field: 'group', spokenOfAs: ['group'], other: 'Post Group ' },
-  createResource: { field: 'resource', spokenOfAs: ['resource', 'dependsOn'], other: 'Post Part ' },
-  createUser: { field: 'name', spokenOfAs: ['account', 'name'], other: 'svc-post-' },
-  configureConnection: { field: 'name', spokenOfAs: ['name', 'network', 'networks'], other: 'Line ' },
-  formatVolume: { field: 'label', spokenOfAs: ['label'], other: 'Data' },
+  createCluster: { field: 'cluster', referencedBy: ['cluster'], other: 'POST' },
+  createGroup: { field: 'group', referencedBy: ['group'], other: 'Post Group ' },
+  createResource: { field: 'resource', referencedBy: ['resource', 'dependsOn'], other: 'Post Part ' },
+  createUser: { field: 'name', referencedBy: ['account', 'name'], other: 'svc-post-' },
+  configureConnection: { field: 'name', referencedBy: ['name', 'network', 'networks'], other: 'Line ' },
+  formatVolume: { field: 'label', referencedBy: ['label'], other: 'Data' },
 };
 
-/** The script with names of its own choice for all that it makes itself. */
+/** Returns a copy of the script that uses different names for the objects it creates. */
 export function withOtherNames(script: readonly ScriptedCommand[]): readonly ScriptedCommand[] {
   const others = new Map<string, string>();
   for (const { command } of script) {
@@ -108,7 +112,7 @@ export function withOtherNames(script: readonly ScriptedCommand[]): readonly Scr
     if (naming === undefined) continue;
     const old = String(new Map(Object.entries(command)).get(naming.field));
     const other = `${naming.other}${others.size + 1}`;
-    for (const field of naming.spokenOfAs)
+    for (const field of naming.referencedBy)
       if (!others.has(`${field}|${old}`)) others.set(`${field}|${old}`, other);
   }
   const change = (value: unknown, field: string): unknown => {
@@ -120,7 +124,7 @@ export function withOtherNames(script: readonly ScriptedCommand[]): readonly Scr
   return script.map((step) => ({ ...step, command: change(step.command, '') as Command }));
 }
 
-/** Commands that build; two of them that follow each other may well be given the other way round. */
+/** Setup commands. Two adjacent ones can often be swapped. */
 const building: ReadonlySet<CommandType> = new Set([
   'connectCable',
   'configureConnection',
@@ -135,7 +139,10 @@ const building: ReadonlySet<CommandType> = new Set([
   'installWindowsComponents',
 ]);
 
-/** The script with some neighbours exchanged, unless the later one waits for something; whether it can be done so, the world says. */
+/**
+ * Swaps pairs of adjacent setup steps, unless the second step waits for a condition. The engine may reject
+ * the new order.
+ */
 export function inOtherOrder(
   script: readonly ScriptedCommand[],
   swaps: readonly number[],
@@ -145,7 +152,7 @@ export function inOtherOrder(
     const index = swap % Math.max(1, changed.length - 1);
     const [first, second] = [changed[index], changed[index + 1]];
     if (first === undefined || second === undefined || second.untilObjective !== null) continue;
-    // What waits for a fault would keep the other from being done in time.
+    // A step that waits for a fault would delay the other step for too long.
     if (first.untilFault !== undefined || second.untilFault !== undefined) continue;
     if (!building.has(first.command.type) || !building.has(second.command.type)) continue;
     changed.splice(index, 2, second, first);
@@ -153,7 +160,7 @@ export function inOtherOrder(
   return changed;
 }
 
-/** What somebody does differently from the solution, without harm. */
+/** A set of harmless deviations from the reference solution. */
 export interface OtherWay {
   readonly seed: number;
   readonly extras: readonly Extra[];
@@ -161,7 +168,7 @@ export interface OtherWay {
   readonly swaps: readonly number[];
 }
 
-/** Ways that differ from the solution of a level with so many steps. */
+/** Generates variations of a solution that has the given number of steps. */
 export function otherWays(steps: number): fc.Arbitrary<OtherWay> {
   return fc.record({
     seed: fc.integer({ min: 1, max: 25 }),

@@ -3,13 +3,13 @@ import { allPortals, type Command, type CommandType, rows, type World } from '#d
 type Make = (world: World, pick: number) => readonly Command[];
 const nodeNames = (world: World) => rows(world, 'node').map(({ name }) => name);
 const deviceNames = (world: World) => rows(world, 'device').map(({ name }) => name);
-/** Addresses of portals, and one at which nobody answers. */
+/** Returns all portal addresses, plus an unreachable one. */
 const addressesIn = (world: World) => [...allPortals(world).map(({ address }) => address), '10.9.9.9'];
-/** What is to be done on each computer, with one of the words. */
+/** Pairs each node with the value that `pick` selects. */
 const onNodes = (world: World, words: readonly string[], pick: number) =>
   nodeNames(world).map((node) => ({ node, word: words[pick % Math.max(1, words.length)] ?? '' }));
 
-/** What can be set on arrays with iSCSI ports and on the initiators of computers (T-18). */
+/** Generates commands that configure iSCSI arrays and initiators (T-18). */
 export const iscsiMakers = {
   setPortalAddress: (world, pick) =>
     allPortals(world).map(({ port }) => ({

@@ -5,7 +5,10 @@ import type { Given } from '../../src/scenarios/scenario-schema.ts';
 
 const names = ['A', 'B', 'C', 'D', 'E'] as const;
 
-/** Groups with a policy each: everything that can keep a group from coming back has one that it can happen to. */
+/**
+ * Defines groups with different policies, so that each reason for failing to recover applies to at least one
+ * group.
+ */
 function givenOf(count: number): Given {
   const nodes = names.slice(0, count);
   const last = nodes.at(-1) ?? 'A';
@@ -64,12 +67,15 @@ function givenOf(count: number): Given {
 
 const built = new Map<number, World>();
 
-/** A healthy cluster of so many nodes with all its groups online. Built once: worlds never change. */
+/**
+ * Returns a healthy cluster of `count` nodes with all groups online. Worlds are immutable, so the result is
+ * cached.
+ */
 export function livenessLab(count: number): World {
   const known = built.get(count);
   if (known !== undefined) return known;
   const lab = buildGiven({ given: givenOf(count), steps: [] });
-  if (!lab.ok) throw new Error(`the lab of ${count} nodes cannot be: ${lab.error}`);
+  if (!lab.ok) throw new Error(`Cannot build a ${count}-node cluster: ${lab.error}`);
   const { stage } = lab.value;
   for (const node of names.slice(0, count))
     stage.submit({ type: 'backUpNode', node, kind: 'asr', media: 'Tape' });
@@ -80,5 +86,5 @@ export function livenessLab(count: number): World {
   return world;
 }
 
-/** The same cluster with other luck from here on. */
+/** Returns the same world with its random number streams reseeded. */
 export const withSeed = (world: World, seed: number): World => ({ ...world, seed, rng: {} });

@@ -7,12 +7,12 @@ import { livenessLab } from './liveness-lab.ts';
 const DEFAULT_SEEDS = 1_000;
 const SEEDS = Number(process.env['LIVENESS_SEEDS'] ?? DEFAULT_SEEDS);
 
-test('every kind of fault can strike', () => {
+test('the test cluster has a target for every kind of fault', () => {
   const kinds = faultsFor(livenessLab(3)).map(({ fault }) => fault);
   expect([...new Set(kinds)].sort()).toEqual(Object.keys(faultSpecs).sort());
 });
 
-test('a cluster that is whole again has every group online, or the reason why not', {
+test('after repairs, every group is online or has a documented reason not to be', {
   timeout: Math.max(SEEDS, DEFAULT_SEEDS) * 1_200,
 }, () => {
   const { runs, whole, reasons } = runLiveness(SEEDS, 1);

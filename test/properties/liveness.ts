@@ -15,7 +15,10 @@ import { type FaultOnTarget, faultsFor } from '../../src/domain/run/faults/possi
 import { livenessLab, withSeed } from './liveness-lab.ts';
 import { FailureWatch, judgeRest, type Reason } from './why-not-online.ts';
 
-/** One thing that goes wrong, before the world says what can. Numbers only, so that it shrinks well. */
+/**
+ * A disruption whose target is resolved later against the world. It uses indexes so that fast-check can
+ * shrink it.
+ */
 interface Mishap {
   readonly what: 'fault' | 'offline' | 'fail' | 'move' | 'pause';
   readonly pick: number;
@@ -26,7 +29,7 @@ const BOOT_MS = 600_000;
 const REST_MS = 2 * 3_600_000;
 const HAND_MS = 10_000;
 
-/** A cluster that is broken, mended and left alone. */
+/** One trial, which disrupts a cluster, repairs it and waits for it to settle. */
 class Trial {
   world: World;
   readonly deeds: string[] = [];
@@ -42,71 +45,74 @@ class Trial {
   suffer({ what, pick, waitMs }: Mishap): void {
     if (what === 'fault') {
       const fault = faultAt(this.world, pick);
-      if (fault !== undefined && this.#give({ type: 'injectFault', ...fault })) this.#faults.push(fault);
+      if (fault !== undefined && this.#submit({ type: 'injectFault', ...fault })) this.#faults.push(fault);
     } else {
       const commands = humanDeeds(this.world, what);
       const command = commands[pick % commands.length];
-      if (command !== undefined) this.#give(command);
+      if (command !== undefined) this.#submit(command);
     }
-    this.#pass(waitMs);
+    this.#advance(waitMs);
   }
 
-  /** New parts, all cables as they were, everything switched on, every service started, no node paused. */
+  /**
+   * Replaces failed parts, restores the cabling, turns on all nodes, starts their services and resumes paused
+   * nodes.
+   */
   mend(): void {
-    for (const fault of this.#faults) this.#give({ type: 'healFault', ...fault });
+    for (const fault of this.#faults) this.#submit({ type: 'healFault', ...fault });
     for (const { cableKind, from, to } of rows(this.#start, 'cable'))
       if (!rows(this.world, 'cable').some((cable) => cable.from === from && cable.to === to))
-        this.#give({ type: 'connectCable', cableKind, from, to });
-    this.#pass(HAND_MS);
+        this.#submit({ type: 'connectCable', cableKind, from, to });
+    this.#advance(HAND_MS);
     for (const { id, name } of rows(this.world, 'node'))
-      if (computerState(this.world, id) === 'hung') this.#give({ type: 'holdPowerButton', device: name });
-    this.#pass(HAND_MS);
+      if (computerState(this.world, id) === 'hung') this.#submit({ type: 'holdPowerButton', device: name });
+    this.#advance(HAND_MS);
     this.#recover();
     for (const { id, name } of rows(this.world, 'node'))
-      if (computerState(this.world, id) === 'off') this.#give({ type: 'pressPowerButton', device: name });
-    this.#pass(BOOT_MS);
+      if (computerState(this.world, id) === 'off') this.#submit({ type: 'pressPowerButton', device: name });
+    this.#advance(BOOT_MS);
     for (const { name } of rows(this.world, 'node')) {
-      this.#give({ type: 'startClusterService', node: name });
-      this.#give({ type: 'resumeNode', node: name });
+      this.#submit({ type: 'startClusterService', node: name });
+      this.#submit({ type: 'resumeNode', node: name });
     }
-    this.#pass(REST_MS);
+    this.#advance(REST_MS);
   }
 
-  /** A new disk for each server whose own is dead, and what was backed up before anything went wrong (A-7). */
+  /** Replaces each failed system disk and restores the backup that was taken before the trial (A-7). */
   #recover(): void {
     const broken = rows(this.world, 'node').filter(({ systemDisk }) => systemDisk !== undefined);
     if (broken.length === 0) return;
     for (const { name } of broken) {
-      this.#give({ type: 'holdPowerButton', device: name });
-      this.#give({ type: 'replaceSystemDisk', node: name });
-      this.#give({ type: 'pressPowerButton', device: name });
-      this.#give({ type: 'restoreNode', node: name, floppy: 1, media: 1 });
+      this.#submit({ type: 'holdPowerButton', device: name });
+      this.#submit({ type: 'replaceSystemDisk', node: name });
+      this.#submit({ type: 'pressPowerButton', device: name });
+      this.#submit({ type: 'restoreNode', node: name, floppy: 1, media: 1 });
     }
-    this.#pass(this.world.timing.restoreNodeMs);
+    this.#advance(this.world.timing.restoreNodeMs);
   }
 
-  #give(command: Command): boolean {
+  #submit(command: Command): boolean {
     if (!queryCommand(this.world, command).ok) return false;
     this.deeds.push(`${this.world.now} ${JSON.stringify(command)}`);
     const envelope = { seq: 1, at: this.world.now, actor: 'trainee:random' as const, command };
-    this.#see(executeCommand(this.world, envelope).world);
+    this.#observe(executeCommand(this.world, envelope).world);
     return true;
   }
 
-  #pass(waitMs: number): void {
+  #advance(waitMs: number): void {
     const until = ms(this.world.now + waitMs);
     for (let at = nextEventAt(this.world); at !== null && at <= until; at = nextEventAt(this.world))
-      this.#see(drainUntil(this.world, at));
+      this.#observe(drainUntil(this.world, at));
     this.world = drainUntil(this.world, until);
   }
 
-  #see(next: World): void {
+  #observe(next: World): void {
     this.world = next;
     this.watch.look(next);
   }
 }
 
-/** A kind of fault first, then what it hits: kinds that can hit much are no more frequent than others. */
+/** Picks the fault kind before the target, so that kinds with many targets are not overrepresented. */
 function faultAt(world: World, pick: number): FaultOnTarget | undefined {
   const faults = faultsFor(world);
   const kinds = [...new Set(faults.map(({ fault }) => fault))];
@@ -114,7 +120,9 @@ function faultAt(world: World, pick: number): FaultOnTarget | undefined {
   return targets[Math.floor(pick / kinds.length) % targets.length];
 }
 
-/** What people do besides, all of it harmless to the question or a reason of its own. */
+/**
+ * Lists administrator commands that either do not affect recovery or are a valid reason for staying offline.
+ */
 function humanDeeds(world: World, what: Exclude<Mishap['what'], 'fault'>): readonly Command[] {
   const groups = rows(world, 'group').map(({ name }) => name);
   if (what === 'offline') return groups.map((group) => ({ type: 'offlineGroup', group }));
@@ -137,14 +145,14 @@ const mishap: fc.Arbitrary<Mishap> = fc.record({
   ),
 });
 
-/** How often each reason was met, and how many clusters were wholly online again. */
+/** Counts the trials, those that recovered fully (`whole`), and the occurrences of each reason. */
 export interface LivenessTally {
   readonly runs: number;
   readonly whole: number;
   readonly reasons: Readonly<Partial<Record<Reason, number>>>;
 }
 
-/** Runs so many trials; a failure tells what stays down without a reason, and the deeds that led there. */
+/** Runs `count` trials. On failure, reports the unexplained states and the commands that caused them. */
 export function runLiveness(count: number, seed: number): LivenessTally {
   const reasons: Partial<Record<Reason, number>> = {};
   let runs = 0;
@@ -161,7 +169,7 @@ export function runLiveness(count: number, seed: number): LivenessTally {
         const { unexplained, reasons: met } = judgeRest(trial.world, trial.watch);
         const wrong = [...unexplained, ...checkInvariants(trial.world)];
         if (wrong.length > 0)
-          throw new Error(`without a reason: ${wrong.join('; ')}\nafter\n${trial.deeds.join('\n')}`);
+          throw new Error(`Unexplained state: ${wrong.join('; ')}\nafter\n${trial.deeds.join('\n')}`);
         runs += 1;
         if (met.length === 0) whole += 1;
         for (const reason of new Set(met)) reasons[reason] = (reasons[reason] ?? 0) + 1;

@@ -19,7 +19,7 @@ const ruleSets: readonly NlbPortRule[][] = [
   [{ ...web, filtering: 'disabled' }],
 ];
 
-/** A computer as a host, by its first or second adapter. */
+/** Returns NLB host parameters that use the computer's first or second adapter. */
 const host = (node: string, pick: number) => ({
   node,
   adapter: `nic${1 + (pick % 2)}`,
@@ -30,7 +30,7 @@ const host = (node: string, pick: number) => ({
 const each = (world: World, make: (node: string) => Command): readonly Command[] =>
   rows(world, 'node').map(({ name }) => make(name));
 
-/** What is done with a load-balanced cluster, with every computer. */
+/** Generates NLB commands for every computer. */
 export const nlbMakers = {
   createNlbCluster: (world, pick) =>
     each(world, (node) => ({

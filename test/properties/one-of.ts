@@ -1,2 +1,2 @@
-/** One of the list, by a number; the list is never empty. */
+/** Returns the element at index `pick`, wrapping around. The list must not be empty. */
 export const one = <T>(list: readonly T[], pick: number): T => list[pick % list.length] as T;

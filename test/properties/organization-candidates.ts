@@ -13,7 +13,7 @@ const nodeOf = (world: World, pick: number): string => one(rows(world, 'node'), 
 
 type Make = (world: World, pick: number) => readonly Command[];
 
-/** All stores of all servers, and one that nobody has. */
+/** Lists every store on every server, plus a nonexistent store. */
 function placesOf(world: World, pick: number) {
   const node = nodeOf(world, pick);
   const real = exchangeServers(world).flatMap((evs) =>
@@ -35,7 +35,7 @@ function groupsOf(world: World, pick: number) {
   return [...real, { node, server: 'NODE1', storageGroup: 'First Storage Group' }];
 }
 
-/** Every server with the next one, and one that nobody has. */
+/** Pairs each server with the next one, including a nonexistent server. */
 function pairsOf(world: World, pick: number) {
   const names = [...exchangeServers(world).map(({ name }) => name), 'EVS9'];
   const node = nodeOf(world, pick);
@@ -44,7 +44,7 @@ function pairsOf(world: World, pick: number) {
 
 const folder = (pick: number): string => one(['S', 'S', 'T', 'C'], pick) + `:\\Folder ${pick % 3}`;
 
-/** What Exchange System Manager does, to everything that is there and to some things that are not. */
+/** Generates Exchange System Manager commands for all existing objects and some nonexistent ones. */
 export const organizationMakers = {
   createStorageGroup: (world, pick) => {
     const group = one(groupsOf(world, pick), pick);

@@ -6,7 +6,7 @@ const deviceNames = (world: World) => rows(world, 'device').map(({ name }) => na
 const scsiPorts = (world: World): readonly PortId[] =>
   rows(world, 'port').flatMap(({ id, portKind }) => (portKind === 'scsi' ? [id] : []));
 
-/** What can be chosen from a shelf and set on what came from it; without one most of it is refused. */
+/** Generates commands that install and configure parts. Most are rejected if the world has no parts shelf. */
 export const partMakers = {
   placeDevice: (world, pick) =>
     (world.shelf?.devices ?? []).flatMap((part) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runRandomSequences, sequencesPerPart } from './random-runs.ts';
 
-test('random sequences of commands, pulled cables and power cuts break no invariant, part 1 of 2', {
+test('invariants hold under random commands, cable disconnections and power failures (part 1 of 2)', {
   timeout: Math.max(3_600_000, sequencesPerPart() * 300),
 }, () => {
   const count = sequencesPerPart();

@@ -5,7 +5,7 @@ import { settle } from '../../src/domain/engine/engine.ts';
 import type { FaultOnTarget } from '../../src/domain/run/faults/possible-faults.ts';
 import { strike } from '../../src/domain/run/settle-goal.ts';
 
-/** Lets a fault strike now, as a planned one does. */
+/** Injects a fault immediately, using the same code path as a scheduled fault. */
 export function strikeNow(world: World, { fault: faultKind, target }: FaultOnTarget): World {
   const id = `fault:random-${world.seq}` as const;
   const tx = new Tx(world, { kind: 'fault', fault: id });

@@ -10,7 +10,7 @@ const families = fc.infiniteStream(
   fc.constantFrom(null, null, 'goexchange' as const, 'organization' as const),
 );
 
-it('keeps the invariants whatever is done in any phase of a run of GOexchange, and no run outlasts its phases', () => {
+it('preserves invariants under random commands in any GOexchange phase, and ends each run after its last phase', () => {
   const start = oneLicence(...withJob, { type: 'runMaintenanceJob', ...monthly }).frame().world;
   const seen = new Set<MaintenanceResult>();
   fc.assert(

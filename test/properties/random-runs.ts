@@ -16,15 +16,21 @@ import { type Deed, deedOf, type RandomStep, randomSteps } from './random-steps.
 import { restlessness } from './restlessness.ts';
 import { startingPoints } from './starting-points.ts';
 
-/** Longer than the longest work, Exchange Setup. */
+/** Exceeds the duration of Exchange Setup, the longest job. */
 const REST_MS = 1_000_000;
-/** What starts nowhere is tried four times a visit until its group has gone over ten times (P-12). */
+/**
+ * Allows for a resource that fails on every node: it is tried four times per failover, for ten failovers
+ * (P-12).
+ */
 const RESTS = 6;
 
-/** A run of random deeds. Every instant is checked, and the account of the users is kept a second time, by plain addition. */
+/**
+ * Applies random actions and checks the invariants after every event. It also totals downtime independently
+ * to cross-check the ledger.
+ */
 export class RandomRun {
   world: World;
-  readonly deeds: { readonly at: number; readonly deed: Deed }[] = [];
+  readonly actions: { readonly at: number; readonly action: Deed }[] = [];
   private lostUserMs: number;
 
   constructor(start: World) {
@@ -32,15 +38,15 @@ export class RandomRun {
     this.lostUserMs = lostUserMs(start);
   }
 
-  /** Does what the step means here and lets its time pass. */
+  /** Resolves and applies the step, then waits for its delay. */
   take(step: RandomStep): void {
-    const deed = deedOf(this.world, step);
-    this.deeds.push({ at: this.world.now, deed });
-    if (deed !== null) this.see(this.after(deed));
+    const action = deedOf(this.world, step);
+    this.actions.push({ at: this.world.now, action });
+    if (action !== null) this.see(this.after(action));
     this.pass(step.waitMs);
   }
 
-  /** Lets time pass from event to event. */
+  /** Advances time one event at a time. */
   pass(waitMs: number): void {
     const until = ms(this.world.now + waitMs);
     for (let at = nextEventAt(this.world); at !== null && at <= until; at = nextEventAt(this.world))
@@ -48,26 +54,31 @@ export class RandomRun {
     this.see(drainUntil(this.world, until));
   }
 
-  /** Fails when a cluster that was left alone for a while has not come to rest. A planned fault may disturb it once. */
+  /** Waits for the cluster to settle and throws if it does not. A scheduled fault may disrupt it once. */
   rest(): void {
-    const regrouped = this.deeds.some(
-      ({ deed }) => deed !== null && 'command' in deed && deed.command.type === 'changeResourceGroup',
+    const regrouped = this.actions.some(
+      ({ action }) => action !== null && 'command' in action && action.command.type === 'changeResourceGroup',
     );
     let restless: readonly string[] = [];
     for (let rests = 0; rests === 0 || (rests < RESTS && restless.length > 0); rests += 1) {
       this.pass(REST_MS);
       restless = restlessness(this.world, regrouped);
     }
-    if (restless.length > 0) throw new Error(`at ${this.world.now} ms still at work: ${restless.join('; ')}`);
+    if (restless.length > 0) throw new Error(`Not settled at ${this.world.now} ms: ${restless.join('; ')}`);
   }
 
-  private after(deed: Exclude<Deed, null>): World {
-    if ('fault' in deed) return strikeNow(this.world, deed);
-    const envelope = { seq: 1, at: this.world.now, actor: 'trainee:random' as const, command: deed.command };
+  private after(action: Exclude<Deed, null>): World {
+    if ('fault' in action) return strikeNow(this.world, action);
+    const envelope = {
+      seq: 1,
+      at: this.world.now,
+      actor: 'trainee:random' as const,
+      command: action.command,
+    };
     return executeCommand(this.world, envelope).world;
   }
 
-  /** Nothing changes between two events, so users who were without mail after the first were so until the second. */
+  /** State is constant between events, so users affected after one event remain affected until the next. */
   private see(next: World): void {
     const without = servingEvss(this.world).reduce((sum, { id }) => sum + usersCounted(this.world, id), 0);
     this.lostUserMs += (next.now - this.world.now) * without;
@@ -76,19 +87,21 @@ export class RandomRun {
     const told = report.causes.reduce((sum, { userMs }) => sum + userMs, 0);
     const broken = [...checkInvariants(next)];
     if (report.lostUserMs !== this.lostUserMs)
-      broken.push(`the account says ${report.lostUserMs} user-ms, the users say ${this.lostUserMs}`);
+      broken.push(`the ledger reports ${report.lostUserMs} user-ms, expected ${this.lostUserMs}`);
     if (told !== report.lostUserMs)
       broken.push(`the causes add up to ${told} of ${report.lostUserMs} user-ms`);
     if (broken.length > 0) throw new Error(`at ${next.now} ms: ${broken.join('; ')}`);
   }
 }
 
-/** How many sequences each of the two parts runs: half of `RANDOM_SEQUENCES`, 4,000 in all without it. */
+/**
+ * Returns the number of sequences for each of the two test files: half of `RANDOM_SEQUENCES` (default 4,000).
+ */
 export function sequencesPerPart(): number {
   return Math.ceil(Number(process.env['RANDOM_SEQUENCES'] ?? 4000) / 2);
 }
 
-/** Runs random sequences; a failure tells the deeds that broke an invariant, and when. */
+/** Runs random sequences. On failure, reports the actions that violated an invariant and their times. */
 export function runRandomSequences(count: number, seed: number): number {
   const { built, stages } = startingPoints(seed);
   const start = fc.oneof(
@@ -103,8 +116,8 @@ export function runRandomSequences(count: number, seed: number): number {
         for (const step of steps) run.take(step);
         run.rest();
       } catch (error) {
-        const deeds = run.deeds.map((deed) => JSON.stringify(deed)).join('\n');
-        throw new Error(`${error instanceof Error ? error.message : String(error)}\nafter\n${deeds}`);
+        const actions = run.actions.map((action) => JSON.stringify(action)).join('\n');
+        throw new Error(`${error instanceof Error ? error.message : String(error)}\nafter\n${actions}`);
       }
       done += 1;
     }),
@@ -113,7 +126,7 @@ export function runRandomSequences(count: number, seed: number): number {
   return done;
 }
 
-/** Keeps a whole world out of the text of a failure. */
+/** Wraps a world so that failure messages show a summary instead of its entire state. */
 function hidden(world: World): { readonly world: World; readonly toString: () => string } {
   return { world, toString: () => `${world.levelId} at ${world.now} ms` };
 }

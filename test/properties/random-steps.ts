@@ -4,17 +4,19 @@ import { faultsFor } from '../../src/domain/run/faults/possible-faults.ts';
 import { candidates } from './candidates.ts';
 import type { commandFamilies } from './families.ts';
 
-/** One step of a random run, before the world says what can be done in it. Numbers only, so that it shrinks well. */
+/**
+ * A random step that is resolved later against the world. It uses indexes so that fast-check can shrink it.
+ */
 export interface RandomStep {
   readonly family: (typeof commandFamilies)[number] | 'fault';
-  /** Where among the candidates to begin. */
+  /** The index of the first candidate to try. */
   readonly pick: number;
-  /** Takes the candidate whether it is allowed or not: refusals must be harmless too. */
+  /** Whether to submit the candidate even if it is invalid, to verify that rejected commands are harmless. */
   readonly blind: boolean;
   readonly waitMs: number;
 }
 
-/** What a step turned out to do. */
+/** The command or fault to which a step resolves, or null if there is no candidate. */
 export type Deed =
   | { readonly command: Command }
   | { readonly fault: FaultKind; readonly target: FaultTarget }
@@ -31,7 +33,10 @@ const family = fc.oneof(
   { weight: 1, arbitrary: fc.constant('building' as const) },
 );
 
-/** Times that matter: nothing, within a heartbeat, within detection, within arbitration, a failover, a restart of the service, a wizard. */
+/**
+ * Delays on the relevant time scales: zero, a heartbeat, failure detection, arbitration, a failover, a
+ * service restart and a wizard.
+ */
 const waitMs = fc.oneof(
   { weight: 3, arbitrary: fc.constant(0) },
   { weight: 3, arbitrary: fc.integer({ min: 1, max: 2_500 }) },
@@ -40,7 +45,7 @@ const waitMs = fc.oneof(
   { weight: 1, arbitrary: fc.integer({ min: 90_000, max: 900_000 }) },
 );
 
-/** A run's steps. */
+/** Generates the steps of one run. */
 export const randomSteps: fc.Arbitrary<readonly RandomStep[]> = fc.array(
   fc.record({
     family,
@@ -54,7 +59,7 @@ export const randomSteps: fc.Arbitrary<readonly RandomStep[]> = fc.array(
   { minLength: 2, maxLength: 9, size: 'max' },
 );
 
-/** What the step does in this world: the first candidate from its pick on that is allowed. */
+/** Resolves a step to the first valid candidate, starting at `step.pick`. */
 export function deedOf(world: World, step: RandomStep): Deed {
   if (step.family === 'fault') {
     const faults = faultsFor(world);

@@ -7,16 +7,16 @@ const groupNames = (world: World): Names => [
   'No such group',
 ];
 
-/** A program in a folder of the computer's own disk. */
+/** Generic Application parameters for a program on the local disk. */
 export const program = { commandLine: 'tool.exe', currentDirectory: 'C:\\Tools' };
 
-/** A share of a folder that is there, may be there, or is nowhere. */
+/** Returns File Share parameters for a path on a local, shared or nonexistent drive. */
 const share = (pick: number) => ({
   shareName: `Share ${pick % 3}`,
   sharePath: one(['C:\\Share', 'S:\\Share', 'X:\\Share'], pick),
 });
 
-/** Resources of most types, whole and incomplete. */
+/** Generates commands that create resources of most types, with complete or incomplete parameters. */
 export function newResources(world: World, pick: number): readonly Command[] {
   const group = one(groupNames(world), pick);
   const plain = {

@@ -1,6 +1,9 @@
 import { chartPath, groupState, resourceState, resourcesOf, rows, type World } from '#domain';
 
-/** States in which a chart may stay for ever. Everything else has to pass by itself, whatever was done before. */
+/**
+ * The states in which a statechart may remain indefinitely. It must always leave any other state without
+ * intervention.
+ */
 const restful: Readonly<Record<string, readonly string[]>> = {
   clusterService: ['stopped', 'up', 'paused', 'waitingForRestart', 'starting', 'arbitrating'],
   computer: ['off', 'running', 'hung', 'noSystem'],
@@ -13,9 +16,12 @@ const restful: Readonly<Record<string, readonly string[]>> = {
   resource: ['offline', 'online', 'failed.given'],
 };
 
-/** Resources that shall be online, could be, and are not, in groups that have not been given up (P-7). */
+/**
+ * Lists offline resources that should be online and are able to start. Skips groups that have reached their
+ * failover threshold (P-7).
+ */
 function forgotten(world: World): readonly string[] {
-  if (world.cluster?.startMode === 'fixQuorum') return []; // Q-41: nothing comes up by itself
+  if (world.cluster?.startMode === 'fixQuorum') return []; // Q-41: nothing starts automatically
   return rows(world, 'group')
     .filter(({ owner }) => chartPath(world, `clussvc:${owner}`) === 'up')
     .filter(({ keptOffline }) => keptOffline !== true) // G-11
@@ -27,12 +33,14 @@ function forgotten(world: World): readonly string[] {
     )
     .filter(({ id, wantOnline }) => wantOnline && resourceState(world, id) === 'Offline')
     .filter(({ dependsOn }) => dependsOn.every((id) => resourceState(world, id) === 'Online'))
-    .map(({ name }) => `${name} shall be online and stays offline`);
+    .map(({ name }) => `${name} should be online but is still offline`);
 }
 
 /**
- * What is still under way in a world that nobody has touched for a while. A service that cannot start tries for ever.
- * `regrouped`: somebody put resources into other groups, where they stay as they were.
+ * Lists activity that has not finished in a world that has been left idle. A service that cannot start
+ * retries forever and is not reported.
+ * `regrouped` means that resources were moved between groups. They keep their state, so offline resources are
+ * not reported.
  */
 export function restlessness(world: World, regrouped: boolean): readonly string[] {
   if (world.goal.outcome !== 'running') return [];

@@ -4,7 +4,10 @@ import { levelOne } from '../levels/support.ts';
 import { builtRoom } from '../support/building.ts';
 import { twoNodeRoom } from '../support/worlds.ts';
 
-/** Worlds along the reference solution of level 01, one for each of its commands, the planned fault and the repair included. */
+/**
+ * Returns the world after each command of level 01's reference solution, including the scheduled fault and
+ * its repair.
+ */
 function alongTheSolution(seed: number): readonly World[] {
   const session = createSession({ level: levelOne(), seed });
   const worlds: World[] = [];
@@ -19,8 +22,8 @@ function alongTheSolution(seed: number): readonly World[] {
 }
 
 /**
- * Where random runs begin: most from a room whose cluster is built and whose users are connected, so that there is
- * something to break; the rest from every stage of building it.
+ * Returns the initial worlds for random runs. Most runs use `built`, a complete cluster with connected users,
+ * where failures have an effect. The rest use `stages`, which covers each step of the build.
  */
 export function startingPoints(seed: number): {
   readonly built: readonly World[];

@@ -4,14 +4,17 @@ import { possibleOwnersOf } from '../../src/domain/cluster/resources/resources.t
 
 type Group = ReturnType<typeof rows<'group'>>[number];
 
-/** Why a resource stays as it is, by the fact that says so. */
+/** The reason that a resource is not online, usually the ID of the fact that documents it. */
 export type Reason = 'G-12' | 'P-7' | 'P-22' | 'R-48' | 'R-39' | 'R-52' | 'dependency';
 
-/** What was seen at the instants at which resources failed for good: policy and surroundings change later. */
+/**
+ * Records the reason for each permanent resource failure when it happens, because policies and cluster state
+ * can change later.
+ */
 export class FailureWatch {
   readonly #seen = new Map<Resource['id'], Reason>();
 
-  /** Looks at the world after an instant at which something happened. */
+  /** Updates the recorded reasons. Call this after every event. */
   look(world: World): void {
     for (const group of rows(world, 'group'))
       for (const resource of resourcesOf(world, group)) {
@@ -26,13 +29,15 @@ export class FailureWatch {
       }
   }
 
-  /** Why this one failed for good, if there was a reason. */
+  /** Returns the reason that the resource failed permanently, or null if none was found. */
   reasonFor(resource: Resource): Reason | null {
     return this.#seen.get(resource.id) ?? null;
   }
 }
 
-/** What keeps a resource that has just failed from coming back, with this policy and these nodes. */
+/**
+ * Returns the reason that a newly failed resource cannot recover, given the current policy and node states.
+ */
 function reasonNow(world: World, group: Group, resource: Resource): Reason | null {
   if (resource.restartAction === 'doNotRestart') return 'R-39';
   const recent = resource.failures.filter((at) => at > world.now - resource.restartPeriodMs);
@@ -46,7 +51,7 @@ function reasonNow(world: World, group: Group, resource: Resource): Reason | nul
   return targetsOf(world, group).length === 0 ? 'P-22' : null;
 }
 
-/** Members that could take the group: Up, possible, within hearing of its owner. */
+/** Lists the possible owners that are Up and can communicate with the group's current owner. */
 function targetsOf(world: World, group: Group): readonly string[] {
   const heard = servingMembers(world).includes(group.owner)
     ? partitionOf(world, group.owner)
@@ -56,13 +61,15 @@ function targetsOf(world: World, group: Group): readonly string[] {
   );
 }
 
-/** Everything that is not online and has no reason, and the reasons of what has one. */
+/** The unexplained problems in a cluster, and the reasons for resources that are legitimately not online. */
 export interface Verdict {
   readonly unexplained: readonly string[];
   readonly reasons: readonly Reason[];
 }
 
-/** Judges a cluster that is whole again and was left alone: nodes, quorum, networks, and each resource of each group. */
+/**
+ * Checks the nodes, quorum, networks and resources of a cluster that has been repaired and allowed to settle.
+ */
 export function judgeRest(world: World, watch: FailureWatch): Verdict {
   const unexplained: string[] = [];
   const reasons: Reason[] = [];
@@ -94,7 +101,7 @@ function whyNotOnline(world: World, group: Group, resource: Resource, watch: Fai
   if (state === 'Failed') return watch.reasonFor(resource);
   if (state !== 'Offline') return null;
   if (!resource.possibleOwners.includes(group.owner)) return 'R-52';
-  // A group that was given up stops everything else in it.
+  // When a group exceeds its failover threshold, its other resources are taken offline.
   const mates = resourcesOf(world, group);
   if (mates.some((other) => resourceState(world, other.id) === 'Failed' && watch.reasonFor(other) === 'P-7'))
     return 'P-7';

@@ -10,11 +10,11 @@ describe('nearest', () => {
     ['banana', ['mailUsers', 'devices'], null],
     ['x', ['connectCable'], null],
     ['anything', [], null],
-  ])('%s among %j is %s', (wanted, candidates, meant) => {
+  ])('the closest match for %s in %j is %s', (wanted, candidates, meant) => {
     expect(nearest(wanted, candidates)).toBe(meant);
   });
 
-  test('takes the first of two that are equally near', () => {
+  test('returns the first candidate in a tie', () => {
     expect(nearest('NODE', ['NODE1', 'NODE2'])).toBe('NODE1');
   });
 });

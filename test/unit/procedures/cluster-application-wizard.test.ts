@@ -33,7 +33,7 @@ const stateOf = ({ world }: Run, name: string) => {
   return row === undefined ? undefined : resourceState(world, row.id);
 };
 
-/** Properties of a resource: a change on its sheet, and OK. */
+/** Edits a resource's property sheet and clicks OK. */
 function setProperties(
   run: Run,
   name: string,
@@ -45,10 +45,11 @@ function setProperties(
   for (const command of resourceCommands(run.world, row, { ...draft, ...change(draft) })) run.do(command);
 }
 
-describe('Exchange 2003 in a cluster by the Cluster Application wizard', () => {
-  it('takes the 22 steps of the procedure to a virtual server with mail', () => {
+describe('configuring Exchange 2003 with the Cluster Application Wizard', () => {
+  it('produces a working virtual server by following the 22-step procedure', () => {
     const run = afterSetup();
-    // 1 to 3: Cluster Administrator, the cluster, File ▸ Configure Application (U-8).
+    // Steps 1 to 3: open Cluster Administrator, select the cluster and click File ▸ Configure Application
+    // (U-8).
     const item = objectMenu(run.world, { kind: 'cluster' }, queryOf(run.world)).find(
       (each) => each.kind === 'action' && each.id === 'configureApplication',
     );
@@ -56,41 +57,41 @@ describe('Exchange 2003 in a cluster by the Cluster Application wizard', () => {
       verdict: { ok: true },
       action: { kind: 'configureApplication', group: '' },
     });
-    // 4 and 5.
+    // Steps 4 and 5: pass the Welcome page.
     const wizard = new WizardHands<ApplicationFields, ApplicationPage>(
       run,
       applicationSpec,
       newApplication(run.world, '').fields,
     );
     wizard.next('welcome');
-    wizard.next('server', () => ({ server: 'new' })); // 6
-    wizard.next('resourceGroup', () => ({ groupChoice: 'new' })); // 7: a new resource group, not a new resource
-    wizard.next('groupName', (fields) => changeGroup(fields, { name: 'EVS1', description: 'Mail' })); // 8, 9
-    // 10: the page asks for the name besides the address (U-25).
+    wizard.next('server', () => ({ server: 'new' })); // Step 6
+    wizard.next('resourceGroup', () => ({ groupChoice: 'new' })); // Step 7: create a group, not a resource
+    wizard.next('groupName', (fields) => changeGroup(fields, { name: 'EVS1', description: 'Mail' })); // Steps 8 and 9
+    // Step 10: the page requires both a network name and an IP address (U-25).
     wizard.next('access', () => ({
       networkName: 'EVS1',
       ...withNetwork(run.world, { address: '10.1.0.21' }),
     }));
-    wizard.next('advanced', (fields) => changeGroup(fields, { preferredOwners: ['NODE1', 'NODE2'] })); // 11
-    wizard.next('application', () => ({ wantsApplication: false })); // 12
+    wizard.next('advanced', (fields) => changeGroup(fields, { preferredOwners: ['NODE1', 'NODE2'] })); // Step 11
+    wizard.next('application', () => ({ wantsApplication: false })); // Step 12
     wizard.next('completing');
     wizard.finish();
 
-    // 13: who may own it; every resource has that for itself.
+    // Step 13: possible owners are set separately for each resource.
     for (const name of ['EVS1 IP Address', 'EVS1 Network Name'])
       setProperties(run, name, () => ({ possibleOwners: ['NODE2', 'NODE1'] }));
-    // 14 and 15: the wizard has made the Network Name, so that only its properties are left (E-27).
+    // Steps 14 and 15: the wizard created the Network Name, so only its properties need to be set (E-27).
     expect(newNetworkName(run)).toBe('name.taken');
     setProperties(run, 'EVS1 Network Name', ({ parameters, dependsOn }) => {
       expect(dependsOn).toEqual(['EVS1 IP Address']);
       return { parameters: { ...parameters, requireDns: true, requireKerberos: true } };
     });
-    run.do({ type: 'onlineGroup', group: 'EVS1' }); // 16
+    run.do({ type: 'onlineGroup', group: 'EVS1' }); // Step 16
     run.wait(minutes(1));
     expect(stateOf(run, 'EVS1 Network Name')).toBe('Online');
-    run.do({ type: 'changeResourceGroup', resource: 'Disk S:', group: 'EVS1' }); // 17 (E-28)
+    run.do({ type: 'changeResourceGroup', resource: 'Disk S:', group: 'EVS1' }); // Step 17 (E-28)
     expect(stateOf(run, 'Disk S:')).toBe('Online');
-    createAttendant(run); // 18 to 22
+    createAttendant(run); // Steps 18 to 22
     run.do({ type: 'onlineGroup', group: 'EVS1' }); // E-31
     run.waitUntil((world) => servingEvss(world).length === 1, minutes(5));
     run.wait(minutes(1));
@@ -99,7 +100,7 @@ describe('Exchange 2003 in a cluster by the Cluster Application wizard', () => {
   });
 });
 
-/** A second resource for the name that the wizard has made already. */
+/** Tries to duplicate the Network Name that the wizard created and returns the rejection reason. */
 function newNetworkName(run: Run): string | undefined {
   const fields: NewResourceFields = {
     ...newResource(run.world, 'EVS1').fields,
@@ -112,7 +113,7 @@ function newNetworkName(run: Run): string | undefined {
   return pageRefusal(newResourceSpec, state, 'networkName', queryOf(run.world))?.reason;
 }
 
-/** New ▸ Resource for the System Attendant (U-26). */
+/** Creates the System Attendant with New ▸ Resource (U-26). */
 function createAttendant(run: Run): void {
   const wizard = new WizardHands<NewResourceFields, NewResourcePage>(
     run,

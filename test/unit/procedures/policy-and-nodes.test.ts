@@ -7,7 +7,7 @@ import { afterSetup } from '../../support/after-setup.ts';
 import type { Run } from '../../support/run.ts';
 import { nodeIn, queryOf } from '../consoles/cluster-administrator/built.ts';
 
-/** Chooses an item of an object's menu, the same in the File menu and the context menu. */
+/** Runs a command from an object's menu. The File menu and the context menu have the same commands. */
 function choose(run: Run, object: ClusterObject, id: string): void {
   const item = objectMenu(run.world, object, queryOf(run.world)).find(
     (each) => each.kind === 'action' && each.id === id,
@@ -16,8 +16,8 @@ function choose(run: Run, object: ClusterObject, id: string): void {
   run.do(item.action.command);
 }
 
-describe('Policies and nodes', () => {
-  it('sets how often a group may fail over in which time (P-1, P-2)', () => {
+describe('failover policy and node procedures', () => {
+  it("sets a group's failover threshold and period (P-1, P-2)", () => {
     const run = afterSetup();
     const group = groupNamed(run.world, 'Disk Group 1');
     if (group === undefined) throw new Error('There is no group.');

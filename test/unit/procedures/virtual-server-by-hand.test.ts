@@ -15,7 +15,7 @@ import { WizardHands } from '../../support/wizard-hands.ts';
 
 const both = ['NODE1', 'NODE2'];
 
-/** New ▸ Resource on EVS1 up to its Dependencies, which are on the group's resources only. */
+/** Runs New ▸ Resource for EVS1 through the Dependencies page, which lists only resources in that group. */
 function begin(
   run: Run,
   resourceType: NewResourceFields['resourceType'],
@@ -31,15 +31,18 @@ function begin(
   return wizard;
 }
 
-/** The data disk as it is before the cluster knows of it: the wizard has made a resource of it (E-28). */
+/**
+ * Deletes the resource that the cluster wizard created for the data disk, so that it can be added manually
+ * (E-28).
+ */
 function forgetDisk(run: Run): void {
   run.do({ type: 'offlineGroup', group: 'Disk Group 1' });
   run.wait(minutes(1));
   run.do({ type: 'deleteResource', resource: 'Disk S:' });
 }
 
-describe('An Exchange virtual server made one by one (E-25 to E-31)', () => {
-  it('takes New Group and New Resource for address, name, disk and System Attendant', () => {
+describe('creating an Exchange Virtual Server manually (E-25 to E-31)', () => {
+  it('uses New Group, then New Resource for the IP address, network name, disk and System Attendant', () => {
     const run = afterSetup();
     forgetDisk(run);
     const group = new WizardHands(run, newGroupSpec, emptyNewGroup.fields);

@@ -11,15 +11,15 @@ const SEED = 11;
 const level = levelOne();
 const run = recordSolution(level, SEED);
 
-/** `test/e2e/determinism.test.ts` does the same in Chromium. */
-describe('the same log gives the same hash', { timeout: 300_000 }, () => {
+/** `test/e2e/determinism.test.ts` runs the same checks in Chromium. */
+describe('replaying a log reproduces its hash', { timeout: 300_000 }, () => {
   it.each(wayNames)('%s', (way) => {
     expect(relive(level, run, way)).toBe(run.hash);
   });
 });
 
 describe('a session', { timeout: 300_000 }, () => {
-  it('opens its own save and goes back to any instant', () => {
+  it('reopens its save and reconstructs the world at any earlier time', () => {
     const session = createSession({ level, seed: SEED });
     const seen = new Map<number, string>();
     session.subscribe(({ world }) => seen.set(world.now, hashOf(world)));
@@ -34,7 +34,7 @@ describe('a session', { timeout: 300_000 }, () => {
     }
   });
 
-  it('leaves the worlds that it has handed out as they were', () => {
+  it('never mutates a world that it has returned', () => {
     const session = createSession({ level, seed: SEED });
     const handedOut: { readonly world: World; readonly hash: string }[] = [];
     for (const { seq, at, command, actor } of run.log) {
@@ -50,7 +50,7 @@ describe('a session', { timeout: 300_000 }, () => {
     expect(handedOut.map(({ world }) => hashOf(world))).toEqual(handedOut.map(({ hash }) => hash));
   });
 
-  it('forks into a run of its own', () => {
+  it('can be forked into an independent run', () => {
     const session = createSession({ level, seed: SEED });
     runScript(session, level.reference.slice(0, 15), ms(60_000));
     const before = session.hash();

@@ -8,7 +8,7 @@ import { loadLevel } from '../../../src/cli/load-level.ts';
 import { sealOf } from '../../../src/session/save-file.ts';
 import { advance } from '../../../src/session/timeline.ts';
 
-/** Two virtual servers at work from the first minute. */
+/** This level starts with two virtual servers online. */
 const loaded = loadLevel('17-two-at-work');
 if (!loaded.ok) throw new Error('the level cannot be loaded');
 const level = loaded.value;
@@ -21,27 +21,32 @@ const guarded: readonly Command[] = [
   { type: 'scriptResource', resource: 'EVS1 IP Address', behaviour: { onlineAfterMs: 1000 } },
 ];
 
-describe('who may give a command', () => {
-  it.each(guarded)('$type is not the trainee’s: refused, told, and nowhere in the log', (command) => {
+describe('command authorization', () => {
+  it.each(guarded)('rejects $type from a trainee with an explanation and does not log it', (command) => {
     const session = begin();
     const before = session.hash();
     const verdict = session.submit(command);
     expect(verdict).toMatchObject({ ok: false, reason: 'command.notAllowed' });
     if (!verdict.ok)
-      expect(describeReason(verdict, english)).toBe(`trainee:1 may not give the command ${command.type}.`);
+      expect(describeReason(verdict, english)).toBe(
+        `The "trainee:1" role is not allowed to run the "${command.type}" command.`,
+      );
     expect(session.submit(command, 'tutorial')).toMatchObject({ ok: false, reason: 'command.notAllowed' });
     expect([session.log().length, session.hash()]).toEqual([0, before]);
   });
 
-  it.each(['instructor', 'script'] as const)('the %s may, and the save of it opens', (actor) => {
-    const session = begin();
-    expect(session.submit(fault, actor)).toMatchObject({ ok: true });
-    session.advanceTo(minutes(2));
-    const opened = openSave(JSON.stringify(session.save()), () => level);
-    expect(opened.ok && opened.value.hash()).toBe(session.hash());
-  });
+  it.each(['instructor', 'script'] as const)(
+    'accepts a fault from the %s, and the resulting save can be opened',
+    (actor) => {
+      const session = begin();
+      expect(session.submit(fault, actor)).toMatchObject({ ok: true });
+      session.advanceTo(minutes(2));
+      const opened = openSave(JSON.stringify(session.save()), () => level);
+      expect(opened.ok && opened.value.hash()).toBe(session.hash());
+    },
+  );
 
-  it('refuses somebody whom no save could name', () => {
+  it('rejects an actor that would be invalid in a save', () => {
     const session = begin();
     const command: Command = { type: 'pauseNode', node: 'NODE1' };
     for (const actor of ['', 'trainee:', 'teacher', null])
@@ -49,7 +54,7 @@ describe('who may give a command', () => {
     expect(session.submit(command, 'trainee:2')).toMatchObject({ ok: true });
   });
 
-  it('refuses a save in which the trainee gave what is the instructor’s, with its place', () => {
+  it('rejects a save in which a trainee issued an instructor-only command, and identifies the entry', () => {
     const session = begin();
     session.submit({ type: 'pauseNode', node: 'NODE2' });
     session.submit(fault, 'instructor');
@@ -62,27 +67,27 @@ describe('who may give a command', () => {
   });
 });
 
-describe('what is no command', () => {
+describe('command validation', () => {
   it.each([
-    [null, 'type: a command has a type'],
-    [undefined, 'type: a command has a type'],
-    ['pauseNode', 'type: a command has a type'],
-    [[], 'type: a command has a type'],
-    [{ type: { toString: 1 } }, 'type: the type of a command is a word'],
+    [null, 'type: a command must have a type'],
+    [undefined, 'type: a command must have a type'],
+    ['pauseNode', 'type: a command must have a type'],
+    [[], 'type: a command must have a type'],
+    [{ type: { toString: 1 } }, 'type: the command type must be a string'],
     [{ type: '__proto__' }, 'type: unknown command __proto__'],
     [{ type: 'x'.repeat(1_000_000) }, `type: unknown command ${'x'.repeat(80)}`],
     [{ type: 'pauseNode' }, 'node: '],
     [{ type: 'pauseNode', node: 7 }, 'node: '],
     [{ type: 'pauseNode', node: 'NODE1', now: true }, 'now: unknown key now'],
-  ])('is refused with its place and not thrown: %j', (given, problem) => {
+  ])('rejects %j without throwing and identifies the invalid field', (given, problem) => {
     const session = begin();
     const verdict = session.submit(given as unknown as Command);
     expect(verdict).toMatchObject({ ok: false, reason: 'command.malformed' });
-    if (!verdict.ok) expect(describeReason(verdict, english)).toContain(`not well-formed: ${problem}`);
+    if (!verdict.ok) expect(describeReason(verdict, english)).toContain(`not valid: ${problem}`);
     expect(session.log()).toEqual([]);
   });
 
-  it('logs the command as it was given, whatever becomes of the object', () => {
+  it('logs a copy of the command, so later changes to the object have no effect', () => {
     const session = begin();
     const command = { type: 'pauseNode', node: 'NODE1' };
     session.submit(command as Command);
@@ -91,8 +96,8 @@ describe('what is no command', () => {
   });
 });
 
-describe('after the end of the run', () => {
-  it('a command is refused and leaves the record as it is', () => {
+describe('after the run ends', () => {
+  it('commands are rejected without changing the log or the hash', () => {
     const session = begin();
     session.advanceTo(ms(level.setup.deadlineMs));
     const before = session.hash();
@@ -104,8 +109,8 @@ describe('after the end of the run', () => {
   });
 });
 
-describe('what an injected fault does', () => {
-  /** Ten minutes after the node of EVS1 has lost its power. */
+describe('downtime from an injected fault', () => {
+  /** Returns the world ten minutes after the node that hosts EVS1 loses power. */
   const struck = (actor: Actor, simVersion: number): World => {
     const world = { ...begin().frame().world, simVersion };
     const given = executeCommand(world, { seq: 1, at: world.now, actor, command: fault });
@@ -116,22 +121,25 @@ describe('what an injected fault does', () => {
     ['instructor', 9],
     ['instructor', 10],
     ['script', 10],
-  ] as const)('is the fault’s where the %s injects it under rules %i', (actor, simVersion) => {
-    const world = struck(actor, simVersion);
-    const losses = world.ledger.entries.filter(({ evs }) => evs === 'evs:EVS1');
-    expect(losses.map(({ kind }) => kind).slice(0, 2)).toEqual(['detection', 'failover']);
-    expect(new Set(losses.map(({ cause }) => JSON.stringify(cause)))).toEqual(
-      new Set(['{"kind":"fault","fault":"power:1"}']),
-    );
-    // The debrief names the fault by this event.
-    expect(world.events.find(({ type }) => type === 'fault.struck')?.data).toMatchObject({
-      fault: 'power:1',
-      faultKind: 'power',
-      hit: 'NODE1',
-    });
-  });
+  ] as const)(
+    'is attributed to the fault when the %s injects it under rules version %i',
+    (actor, simVersion) => {
+      const world = struck(actor, simVersion);
+      const losses = world.ledger.entries.filter(({ evs }) => evs === 'evs:EVS1');
+      expect(losses.map(({ kind }) => kind).slice(0, 2)).toEqual(['detection', 'failover']);
+      expect(new Set(losses.map(({ cause }) => JSON.stringify(cause)))).toEqual(
+        new Set(['{"kind":"fault","fault":"power:1"}']),
+      );
+      // The debrief uses this event to identify the fault.
+      expect(world.events.find(({ type }) => type === 'fault.struck')?.data).toMatchObject({
+        fault: 'power:1',
+        faultKind: 'power',
+        hit: 'NODE1',
+      });
+    },
+  );
 
-  test('stays the script’s deed under the rules in whose runs it was so', () => {
+  test("is still attributed to the script's command under rules version 9", () => {
     expect(struck('script', 9).ledger.entries[0]).toMatchObject({
       kind: 'ownAction',
       cause: { kind: 'command', seq: 1, actor: 'script' },

@@ -5,7 +5,7 @@ import { loadLevel } from '../../../src/cli/load-level.ts';
 import { levelOne } from '../../levels/support.ts';
 import { around } from '../../support/screens/saves.ts';
 
-/** A clock that is moved by hand and one callback that waits. */
+/** Creates a host with a manually advanced clock and at most one pending callback. */
 function fakeHost() {
   let now = 1_000;
   let waiting: (() => void) | null = null;
@@ -34,14 +34,14 @@ function start(level = levelOne()) {
 }
 
 describe('the pacer', () => {
-  it('begins paused and lets no time pass', () => {
+  it('starts paused and does not advance time', () => {
     const { session, isWaiting, pacer } = start();
     expect(pacer.pace()).toBe('paused');
     expect(isWaiting()).toBe(false);
     expect(session.frame().world.now).toBe(0);
   });
 
-  it('lets time pass at its pace, in steps of a tenth of a second while nothing happens', () => {
+  it('advances at the selected speed, every 100 ms while idle', () => {
     const { session, frame, pacer } = start();
     pacer.setPace(10);
     frame(50);
@@ -53,14 +53,14 @@ describe('the pacer', () => {
     expect(session.frame().world.now).toBe(7_000);
   });
 
-  it('makes up for a stall only in part', () => {
+  it('limits how much time it catches up after a stall', () => {
     const { session, frame, pacer } = start();
     pacer.setPace(1);
     frame(60_000);
     expect(session.frame().world.now).toBe(250);
   });
 
-  it('pauses while the page is hidden and catches nothing up', () => {
+  it('pauses while the page is hidden and does not catch up afterward', () => {
     const { session, frame, isWaiting, pacer } = start();
     pacer.setPace(1);
     pacer.setHidden(true);
@@ -71,7 +71,7 @@ describe('the pacer', () => {
     expect(session.frame().world.now).toBe(100);
   });
 
-  it('jumps to the next event and goes back to the pace before', () => {
+  it('skips to the next event and then restores the previous speed', () => {
     const { session, frame, pacer } = start();
     session.submit({ type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out2' });
     session.submit({ type: 'pressPowerButton', device: 'NODE1' });
@@ -82,7 +82,7 @@ describe('the pacer', () => {
     expect(session.frame().world.now).toBe(session.level.setup.timing.bootMs);
   });
 
-  it('jumps no further than five minutes when nothing is to come but the end of the level', () => {
+  it('skips at most five minutes if only the end of the level is scheduled', () => {
     const { session, frame, pacer } = start();
     for (const jumps of [1, 2]) {
       pacer.setPace('nextEvent');
@@ -92,7 +92,7 @@ describe('the pacer', () => {
     expect(session.frame().world.goal.outcome).toBe('running');
   });
 
-  it('jumps no further than five minutes while users wait for mail and nothing is under way', () => {
+  it('skips at most five minutes during an outage with no recovery in progress', () => {
     const level = loadLevel('25-the-one-that-stays');
     if (!level.ok) throw new Error('the level cannot be loaded');
     const { session, frame, pacer } = start(level.value);
@@ -111,8 +111,8 @@ describe('the pacer', () => {
     expect(jump()).toBe(level.value.setup.timing.bootMs);
   });
 
-  describe('when a server loses its power', () => {
-    /** Five seconds before, at a pace, until the pace changes or time runs on for a while. */
+  describe('when a server loses power', () => {
+    /** Starts five seconds before the fault and runs until the speed changes, for at most 60 frames. */
     function ride(pace: 10 | 60 | 'nextEvent', slowsDown = true) {
       const session = around('fault.struck', -5_000);
       const { host, frame } = fakeHost();
@@ -128,7 +128,7 @@ describe('the pacer', () => {
     const hasStruck = (session: Session) =>
       session.frame().events.some(({ type }) => type === 'computer.died');
 
-    it('comes down to real time at that instant and tells of the users, who count most', () => {
+    it('slows to real time immediately and reports user impact as the most important event', () => {
       for (const pace of [10, 60] as const) {
         const { session, pacer, told } = ride(pace);
         expect(pacer.pace()).toBe(1);
@@ -137,14 +137,14 @@ describe('the pacer', () => {
       }
     });
 
-    it('goes on in real time where a jump ends in it', () => {
+    it('continues in real time if a skip ends at the failure', () => {
       const { session, pacer, told } = ride('nextEvent');
       expect(hasStruck(session)).toBe(true);
       expect(pacer.pace()).toBe(1);
       expect(told).toEqual(['users.lost']);
     });
 
-    it('is told once: whoever hurries on through the failover is left alone', () => {
+    it('slows down only once, so the trainee can speed through the failover', () => {
       const { session, pacer, frame, told } = ride(60);
       pacer.setPace(60);
       for (let count = 0; count < 30; count++) frame(100);
@@ -153,14 +153,14 @@ describe('the pacer', () => {
       expect(session.frame().world.events.some(({ type }) => type === 'group.failingOver')).toBe(true);
     });
 
-    it('passes by where that is wanted', () => {
+    it('maintains its speed if automatic slowdown is disabled', () => {
       const { session, pacer, told } = ride(60, false);
       expect(pacer.pace()).toBe(60);
       expect(told).toEqual([]);
       expect(session.frame().world.events.some(({ type }) => type === 'users.lost')).toBe(true);
     });
 
-    it('leaves the run as it is: the pace is no part of it', () => {
+    it("does not affect the run's log or hash", () => {
       const at = (session: Session) => session.frame().world.now;
       const slowed = ride(60).session;
       const passed = ride(60, false).session;
@@ -170,7 +170,7 @@ describe('the pacer', () => {
     });
   });
 
-  it('does not slow down for what the trainee has ordered', () => {
+  it("does not slow down for the effects of the trainee's own commands", () => {
     const session = around('fault.struck', -5_000);
     const { host, frame } = fakeHost();
     const pacer = createPacer(session, host);
@@ -183,7 +183,7 @@ describe('the pacer', () => {
     expect(pacer.pace()).toBe(60);
   });
 
-  it('stops for good', () => {
+  it('cancels its callback and pauses when stopped', () => {
     const { isWaiting, pacer } = start();
     pacer.setPace(60);
     pacer.stop();

@@ -20,10 +20,10 @@ function load(folder: string) {
 
 const level = load(name);
 
-describe('what was built before the level', () => {
+describe("a level's setup steps", () => {
   const world = startWorld(level, SEED);
 
-  it('is there at instant 0, and the run begins with nothing on its account', () => {
+  it('are complete at time 0 and leave the ledger empty', () => {
     expect(world.now).toBe(0);
     expect(Object.values(world.entities.evs).map(({ name: evs, users }) => [evs, users])).toEqual([
       ['EVS1', 40],
@@ -32,7 +32,7 @@ describe('what was built before the level', () => {
     expect(world.goal.objectives.map(({ metAt }) => metAt)).toEqual([null, null]);
   });
 
-  it('has its history in the logs of Windows, below instant 0, and not in the record of the run', () => {
+  it("produce events with negative timestamps and are excluded from the run's log", () => {
     const formed = world.events.find(({ type }) => type === 'cluster.created');
     expect(formed?.at).toBeLessThan(0);
     const own = runEvents(world.events);
@@ -41,17 +41,17 @@ describe('what was built before the level', () => {
     expect(createSession({ level, seed: SEED }).log()).toEqual([]);
   });
 
-  it('is the same each time it is played, and differs with the seed only where chance plays', () => {
+  it('are deterministic for a given seed and vary between seeds', () => {
     expect(hashOf(pastOf(level, SEED).world)).toBe(hashOf(pastOf(level, SEED).world));
     expect(hashOf(pastOf(level, SEED).world)).not.toBe(hashOf(pastOf(level, SEED + 1).world));
   });
 
-  it.each(wayNames)('gives the same run %s', (way) => {
+  it.each(wayNames)('replay to the same hash (%s)', (way) => {
     const run = recordSolution(level, SEED);
     expect(relive(level, run, way)).toBe(run.hash);
   });
 
-  it('is there again when a save is opened', () => {
+  it('are restored when a save is opened', () => {
     const session = createSession({ level, seed: SEED });
     runScript(session, level.reference, level.setup.deadlineMs);
     const opened = openSave(JSON.stringify(session.save()), () => level);
@@ -59,7 +59,7 @@ describe('what was built before the level', () => {
   });
 });
 
-describe('a past that is wrong', () => {
+describe('setup step validation', () => {
   const root = mkdtempSync(join(tmpdir(), 'levels-'));
   const folder = join(root, name);
   const preset = join(root, 'presets', 'two-node-cluster.yaml');
@@ -77,7 +77,7 @@ describe('a past that is wrong', () => {
     );
   }
 
-  it('is placed in the file of the preset', () => {
+  it('reports the location of an error in a preset file', () => {
     const line = sound.slice(0, sound.indexOf('node: NODE1')).split('\n').length;
     expect(errorsWith('node: NODE1', 'nodes: NODE1')).toEqual([
       expect.stringContaining('two-node-cluster.yaml'),
@@ -87,7 +87,7 @@ describe('a past that is wrong', () => {
     );
   });
 
-  it('is named when there is no such preset', () => {
+  it('reports a missing preset', () => {
     const file = join(folder, 'level.yaml');
     const text = readFileSync(file, 'utf8');
     writeFileSync(file, text.replace('first-evs]', 'frist-evs]'));
@@ -97,7 +97,7 @@ describe('a past that is wrong', () => {
     writeFileSync(file, text);
   });
 
-  it('is refused where a step of it is, and where its time is too short', () => {
+  it('reports a rejected step or a setup duration that is too short', () => {
     const line = sound.slice(0, sound.indexOf('- patience')).split('\n').length;
     expect(errorsWith('quorumDisk: Q', 'quorumDisk: X')).toEqual([
       `two-node-cluster.yaml:${line} steps[0] past.refused`,

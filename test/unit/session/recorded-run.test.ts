@@ -26,7 +26,7 @@ it('migration alone does not change the record, so a finished exam lab is not su
   expect(record()).toEqual(recordRun(before.save()));
 });
 
-it('a continued run numbers its entries consecutively, and each prefix names its own rules', () => {
+it('a continued run numbers its entries consecutively, and each prefix records its rules version', () => {
   const { before, after, record } = migratedRun();
   for (const type of ['resumeNode', 'pauseNode'] as const) after.submit({ type, node: 'NODE2' });
   const run = record();

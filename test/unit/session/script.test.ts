@@ -8,7 +8,7 @@ import { levelOne } from '../../levels/support.ts';
 const plug: Command = { type: 'connectCable', cableKind: 'power', from: '{hit}/psu1', to: 'PDU-A/out5' };
 
 describe('scripts', { timeout: 180_000 }, () => {
-  it('know who was hit only when it is hit', () => {
+  it('resolve the {hit} placeholder only after the fault occurs', () => {
     const session = createSession({ level: levelOne(), seed: 2 });
     const { world } = session.frame();
     expect(namesNobody(withNames(world, plug))).toBe(true);
@@ -18,7 +18,7 @@ describe('scripts', { timeout: 180_000 }, () => {
     expect(withNames(after, plug)).toMatchObject({ from: 'NODE2/psu1' });
   });
 
-  it('report a refusal and go on', () => {
+  it('report rejected commands and continue', () => {
     const level = levelOne();
     const session = createSession({ level, seed: 2 });
     const step = { name: '', waitMs: 0, patienceMs: 0, untilObjective: null };
@@ -36,7 +36,7 @@ describe('scripts', { timeout: 180_000 }, () => {
     expect(session.log()).toHaveLength(2);
   });
 
-  it('are lost when nobody does anything', () => {
+  it('fail the level if they contain no commands', () => {
     const session = createSession({ level: levelOne(), seed: 2 });
     runScript(session, [], hours(9));
     expect(session.report()).toMatchObject({ outcome: 'lost', medal: 'none', lostUserMs: 0 });
@@ -46,7 +46,7 @@ describe('scripts', { timeout: 180_000 }, () => {
     });
   });
 
-  it('of the solution lose just the floor', () => {
+  it('incur exactly par downtime when they follow the reference solution', () => {
     const level = levelOne();
     const session = createSession({ level, seed: 4 });
     runScript(session, level.reference, hours(9));
@@ -57,7 +57,7 @@ describe('scripts', { timeout: 180_000 }, () => {
 });
 
 describe('the director', () => {
-  it('opens objectives in order and hands out hints one by one', () => {
+  it('opens objectives in order and reveals hints one at a time', () => {
     const session = createSession({ level: levelOne(), seed: 2 });
     const director = createDirector(session);
     expect(director.current()).toMatchObject({ id: 'cluster', state: 'open', hints: 3, hintsShown: 0 });

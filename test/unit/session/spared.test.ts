@@ -6,11 +6,11 @@ import { createSession, runScript, type Session, sparedIn } from '#session';
 import { levelCalled } from '../../levels/support.ts';
 
 const built = levelCalled('06-somebody-elses-cluster');
-/** Nothing breaks but what a test breaks, and nobody wins before the time is up. */
+/** A level with no scheduled faults, so only the test injects faults and the run cannot be won early. */
 const level: CompiledLevel = { ...built, setup: { ...built.setup, faults: [], deadlineMs: 6 * 3_600_000 } };
 const HOUR = 3_600_000;
 
-/** Gives a command as soon as it is allowed. */
+/** Submits a command as soon as it is allowed. */
 function give(session: Session, command: Command): void {
   for (const giveUp = session.frame().world.now + HOUR; !session.query(command).ok; ) {
     const next = session.nextEventAt();
@@ -25,13 +25,13 @@ const minutes = (session: Session): number => session.report().lostUserMs / 60_0
 interface Plant {
   readonly weakness: WeaknessId;
   readonly subject: string;
-  /** What somebody does to a room that was in order. */
+  /** The commands that introduce the weakness into a healthy cluster. */
   readonly by: readonly Command[];
-  /** What a careful administrator does right after it. */
-  readonly mended: Command;
-  /** What strikes two hours later and need hardly be felt. */
+  /** The command that fixes the weakness immediately afterward. */
+  readonly fix: Command;
+  /** The fault that occurs two hours later. It would have little impact without the weakness. */
   readonly fault?: Command;
-  /** What is done about it. */
+  /** The commands that repair the fault. */
   readonly repair?: readonly Command[];
 }
 
@@ -44,38 +44,38 @@ const plants: readonly Plant[] = [
     weakness: 'nodePaused',
     subject: 'NODE2',
     by: [{ type: 'pauseNode', node: 'NODE2' }],
-    mended: { type: 'resumeNode', node: 'NODE2' },
+    fix: { type: 'resumeNode', node: 'NODE2' },
   },
   {
     weakness: 'serviceStopped',
     subject: 'NODE2',
     by: [{ type: 'stopClusterService', node: 'NODE2' }],
-    mended: { type: 'startClusterService', node: 'NODE2' },
+    fix: { type: 'startClusterService', node: 'NODE2' },
   },
   {
     weakness: 'nodeOff',
     subject: 'NODE2',
     by: [{ type: 'pressPowerButton', device: 'NODE2' }],
-    mended: { type: 'pressPowerButton', device: 'NODE2' },
+    fix: { type: 'pressPowerButton', device: 'NODE2' },
   },
   {
     weakness: 'ownerExcluded',
     subject: 'Disk S:',
     by: [{ type: 'setResourceProperties', resource: 'Disk S:', possibleOwners: ['NODE1'] }],
-    mended: { type: 'setResourceProperties', resource: 'Disk S:', possibleOwners: ['NODE1', 'NODE2'] },
+    fix: { type: 'setResourceProperties', resource: 'Disk S:', possibleOwners: ['NODE1', 'NODE2'] },
   },
   {
     weakness: 'singleFeed',
     subject: 'ARRAY1',
     by: [{ type: 'disconnectCable', port: 'ARRAY1/psu2' }],
-    mended: { type: 'connectCable', cableKind: 'power', from: 'ARRAY1/psu2', to: 'UPS-A/out5' },
+    fix: { type: 'connectCable', cableKind: 'power', from: 'ARRAY1/psu2', to: 'UPS-A/out5' },
     fault: { type: 'injectFault', fault: 'cable', target: { kind: 'port', port: 'ARRAY1/psu1' } },
   },
   {
     weakness: 'singlePath',
     subject: 'NODE1',
     by: [{ type: 'disconnectCable', port: 'NODE1/hba2' }],
-    mended: { type: 'connectCable', cableKind: 'fc', from: 'NODE1/hba2', to: 'ARRAY1/b0' },
+    fix: { type: 'connectCable', cableKind: 'fc', from: 'NODE1/hba2', to: 'ARRAY1/b0' },
     fault: { type: 'injectFault', fault: 'cable', target: { kind: 'port', port: 'NODE1/hba1' } },
   },
   {
@@ -85,21 +85,21 @@ const plants: readonly Plant[] = [
       { type: 'moveGroup', group: 'Cluster Group', to: 'NODE2' },
       { type: 'setNetworkProperties', network: 'Public', role: 'client' },
     ],
-    mended: { type: 'setNetworkProperties', network: 'Public', role: 'all' },
+    fix: { type: 'setNetworkProperties', network: 'Public', role: 'all' },
     fault: { type: 'injectFault', fault: 'cable', target: { kind: 'port', port: 'NODE1/nic2' } },
   },
   {
     weakness: 'restartOff',
     subject: store,
     by: [{ type: 'setResourceProperties', resource: store, restartAction: 'doNotRestart' }],
-    mended: { type: 'setResourceProperties', resource: store, restartAction: 'restartAffectGroup' },
+    fix: { type: 'setResourceProperties', resource: store, restartAction: 'restartAffectGroup' },
     fault: { type: 'injectFault', fault: 'crash', target: { kind: 'resource', resource: store } },
   },
   {
     weakness: 'exchangeMissing',
     subject: 'NODE2',
     by: [{ type: 'removeExchange', node: 'NODE2' }],
-    mended: {
+    fix: {
       type: 'installExchange',
       node: 'NODE2',
       components: ['messaging', 'systemManagement'],
@@ -113,7 +113,7 @@ const plants: readonly Plant[] = [
       { type: 'setResourceProperties', resource: store, restartThreshold: 0 },
       { type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 0 },
     ],
-    mended: { type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 10 },
+    fix: { type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 10 },
     fault: { type: 'injectFault', fault: 'crash', target: { kind: 'resource', resource: store } },
   },
   {
@@ -127,7 +127,7 @@ const plants: readonly Plant[] = [
         failback: { kind: 'immediate' },
       },
     ],
-    mended: { type: 'setGroupProperties', group: 'EVS1', failback: { kind: 'prevent' } },
+    fix: { type: 'setGroupProperties', group: 'EVS1', failback: { kind: 'prevent' } },
     repair: [
       { type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out1' },
       { type: 'pressPowerButton', device: 'NODE1' },
@@ -135,11 +135,11 @@ const plants: readonly Plant[] = [
   },
 ];
 
-describe('what would have spared the minutes', () => {
-  const run = ({ by, mended, fault = nodeLost, repair = [] }: Plant, isMended: boolean): Session => {
+describe('counterfactual analysis', () => {
+  const run = ({ by, fix, fault = nodeLost, repair = [] }: Plant, isMended: boolean): Session => {
     const session = createSession({ level, seed: 3 });
     runScript(session, level.reference, HOUR);
-    for (const command of isMended ? [...by, mended] : by) give(session, command);
+    for (const command of isMended ? [...by, fix] : by) give(session, command);
     session.advanceTo(ms(3 * HOUR));
     give(session, fault);
     session.advanceTo(ms(3.5 * HOUR));
@@ -149,7 +149,7 @@ describe('what would have spared the minutes', () => {
   };
 
   it.each(plants)(
-    'names $weakness of $subject, with the minutes of a run in which it was mended',
+    'identifies $weakness on $subject and predicts the downtime of a run in which it was fixed',
     (plant) => {
       const session = run(plant, false);
       const [first] = sparedIn(session);

@@ -14,8 +14,8 @@ const press: Command = { type: 'pressPowerButton', device: 'NODE1' };
 const begun = (): Session => createSession({ level, seed: 3 });
 const undo = (session: Session) => session.takeBack(session.deeds().at(-1)?.seq ?? 0);
 
-describe('taking back', () => {
-  it('goes to the moment before the command, and leaves what was given before it at the same instant', () => {
+describe('undo', () => {
+  it('rewinds to just before the command and keeps earlier commands that have the same timestamp', () => {
     const session = begun();
     session.advanceTo(ms(90_000));
     session.submit(first);
@@ -30,7 +30,7 @@ describe('taking back', () => {
     expect(session.log().map(({ command }) => command)).toEqual([first]);
   });
 
-  it('goes on as if it had never been given, and says how often in save and report', () => {
+  it('continues as if the command had never been issued, and records the undo count in the save and report', () => {
     const [plain, session] = [begun(), begun()];
     for (const one of [plain, session]) one.submit(first);
     session.advanceTo(ms(20_000));
@@ -44,7 +44,7 @@ describe('taking back', () => {
     expect(opened.ok && opened.value.report().takenBack).toBe(1);
   });
 
-  it('passes over what was refused, after a reload as well', () => {
+  it('skips rejected commands, even after a reload', () => {
     const session = begun();
     session.submit(first);
     session.submit({ type: 'pauseNode', node: 'NODE1' });
@@ -53,7 +53,7 @@ describe('taking back', () => {
       expect(one?.deeds().map(({ command }) => command)).toEqual([first]);
   });
 
-  it('takes back together what one press has given', async () => {
+  it('undoes all commands from one user action together', async () => {
     const session = begun();
     const deeds = watchDeeds(session, []);
     session.submit(press);

@@ -15,7 +15,7 @@ import { twoNodeRoom } from '../../../support/worlds.ts';
 const linesOf = (world: World, node: string) => clusterLog(world, node).lines;
 const typesOf = (lines: readonly ClusterLogLine[]) => lines.map((line) => line.type as string);
 
-/** The owner of everything loses its power, is switched on again and joins. */
+/** Cuts power to the node that owns every group, then waits for the failover. */
 function powerCut(): Run {
   const run = builtRun(5);
   run.do({ type: 'holdPowerButton', device: 'NODE1' });
@@ -34,7 +34,7 @@ describe('cluster.log', () => {
 
   const sinceCut = (node: string) => linesOf(run.world, node).filter((line) => line.at >= cutAt);
 
-  it('is empty before the Cluster service has run, and knows no computer but those of the room (Q-12)', () => {
+  it('is empty for an unknown computer and until the Cluster service first runs (Q-12)', () => {
     const { world } = new Run(twoNodeRoom(), 5);
     expect(clusterLog(world, 'NODE1')).toEqual({ lines: [], overwritten: 0 });
     expect(clusterLog(run.world, 'NODE9').lines).toEqual([]);
@@ -48,7 +48,7 @@ describe('cluster.log', () => {
     ]);
   });
 
-  it('tells on the survivor of lost heartbeats, regroup, challenge and take-over, in this order', () => {
+  it('records lost heartbeats, regroup, arbitration and failover in order on the surviving node', () => {
     const told = typesOf(sinceCut('NODE2'));
     const wanted = [
       'network.communicationLost',
@@ -70,12 +70,12 @@ describe('cluster.log', () => {
     expect(places).toEqual(places.toSorted((a, b) => a - b));
   });
 
-  it('ends on the node without power, with no word of its end', () => {
+  it('stops without a final entry on the node that loses power', () => {
     expect(sinceCut('NODE1')).toEqual([]);
     expect(typesOf(linesOf(run.world, 'NODE1')).at(-1)).toBe('group.online');
   });
 
-  it('gives states their numbers and the quorum’s lines its disk (KB286052, R-3, R-7)', () => {
+  it('includes numeric state codes and names the disk in quorum entries (KB286052, R-3, R-7)', () => {
     const online = sinceCut('NODE2').find((line) => line.params.toCode === 129);
     expect(online).toMatchObject({ component: 'FM', level: 'INFO', params: { fromCode: 3 } });
     const challenge = sinceCut('NODE2').find((line) => line.type === 'quorum.challenged.challenger');
@@ -84,7 +84,7 @@ describe('cluster.log', () => {
     expect(up?.params).toMatchObject({ fromCode: 3, toCode: 0 });
   });
 
-  it('writes with other processes after a start, another for its Resource Monitor', () => {
+  it('uses a new Cluster service process ID after a restart', () => {
     const again = powerCut();
     again.do({ type: 'pressPowerButton', device: 'NODE1' });
     again.wait(minutes(9));
@@ -104,7 +104,7 @@ describe('cluster.log', () => {
     ]);
   });
 
-  it('has the numbers of the processes that Task Manager shows', () => {
+  it('uses the process IDs that Task Manager shows', () => {
     const again = powerCut();
     const pidsOf = (image: string) => {
       const node = nodeNamed(again.world, 'NODE1');
@@ -137,7 +137,7 @@ describe('cluster.log', () => {
     expect(pidsOf('resrcmon.exe')).not.toEqual(before);
   });
 
-  it('is the same for the same world, with unique ids in order of time', () => {
+  it('is deterministic and chronological, with unique line IDs', () => {
     for (const node of ['NODE1', 'NODE2']) {
       const lines = linesOf(run.world, node);
       expect(linesOf(powerCut().world, node)).toEqual(lines);
@@ -146,7 +146,7 @@ describe('cluster.log', () => {
     }
   });
 
-  it('only grows: what stands in it never changes, whatever is the quorum later', () => {
+  it('is append-only, even when the quorum resource changes', () => {
     const growing = powerCut();
     const before = linesOf(growing.world, 'NODE2');
     growing.do({ type: 'setQuorum', resource: 'Disk S:' });
@@ -156,7 +156,7 @@ describe('cluster.log', () => {
     expect(typesOf(lines)).toContain('quorum.changed');
   });
 
-  it('says goodbye when the service is stopped, and on the other node that it was heard', () => {
+  it('records a clean service stop on both nodes', () => {
     const stopping = builtRun(5);
     stopping.do({ type: 'stopClusterService', node: 'NODE2' });
     stopping.wait(minutes(3));
@@ -164,7 +164,7 @@ describe('cluster.log', () => {
     expect(typesOf(linesOf(stopping.world, 'NODE1'))).toContain('service.stopped.elsewhere');
   });
 
-  it('gives the reason of a failure, and is silent when the service crashes', () => {
+  it('records why a resource failed, but writes nothing when the service crashes', () => {
     const failing = builtRun(5);
     failing.do({ type: 'failResource', resource: 'Disk S:' });
     failing.wait(minutes(1));
@@ -178,21 +178,21 @@ describe('cluster.log', () => {
     failing.do({ type: 'injectFault', fault: 'serviceCrash', target: { kind: 'node', node: 'NODE2' } });
     failing.wait(minutes(3));
     const ended = linesOf(failing.world, 'NODE2').filter((line) => line.at >= now);
-    expect(typesOf(ended)[0]).toBe('node.stateChanged.starting'); // no word before the restart
+    expect(typesOf(ended)[0]).toBe('node.stateChanged.starting'); // nothing is logged before the restart
     expect(typesOf(linesOf(failing.world, 'NODE1'))).toContain('node.removed');
   });
 
-  it('is silent while the service hangs, until the watchdog has it restarted (N-34, N-36)', () => {
+  it('records nothing while the service is hung, until the watchdog restarts it (N-34, N-36)', () => {
     const hanging = builtRun(5);
     const { now } = hanging.world;
     hanging.do({ type: 'injectFault', fault: 'serviceHang', target: { kind: 'node', node: 'NODE2' } });
-    hanging.do({ type: 'disconnectCable', port: 'NODE2/nic2' }); // nobody writes that down here
+    hanging.do({ type: 'disconnectCable', port: 'NODE2/nic2' }); // the hung service cannot log this
     hanging.wait(minutes(10));
     const told = linesOf(hanging.world, 'NODE2').filter((line) => line.at >= now);
     expect(typesOf(told)[0]).toBe('node.stateChanged.starting');
   });
 
-  it('tells of a split on both sides: one defends the quorum, the other loses and ends (Q-17, W-25)', () => {
+  it('records a partition on both the quorum owner and the node that loses arbitration (Q-17, W-25)', () => {
     const split = builtRun(5);
     const { now } = split.world;
     for (const port of ['NODE2/nic1', 'NODE2/nic2'] as const) split.do({ type: 'disconnectCable', port });
@@ -211,7 +211,7 @@ describe('cluster.log', () => {
     );
   });
 
-  it('is circular: the newest lines stay and the rest is counted', () => {
+  it('wraps around, keeping the newest lines and counting those overwritten', () => {
     const { world } = run;
     const one = world.events.find(({ type }) => type === 'group.online');
     if (one === undefined) throw new Error('no group came online');

@@ -45,7 +45,9 @@ const wizard = (fields: Partial<CommandOf<'configureApplication'>> = {}): Comman
   ...fields,
 });
 
-/** The cluster in names: ids count what was done before, and a wizard does it in one go. */
+/**
+ * Describes the cluster by name. IDs depend on the command history, which differs when the wizard is used.
+ */
 function inNames(world: World) {
   const node = (id: string) => rows(world, 'node').find((row) => row.id === id)?.name ?? '';
   const resource = (id: string) => rows(world, 'resource').find((row) => row.id === id)?.name ?? '';
@@ -90,7 +92,7 @@ const singles = (group: string): readonly Command[] => [
 ];
 
 describe('configureApplication (U-25, A-53)', () => {
-  it('makes the cluster that New Group and New Resource make (E-25 to E-27)', () => {
+  it('produces the same cluster as New Group and New Resource (E-25 to E-27)', () => {
     const oneByOne = runWith([
       { type: 'createGroup', group: 'PRINT', description: 'Print', preferredOwners: ['NODE2', 'NODE1'] },
       {
@@ -121,7 +123,7 @@ describe('configureApplication (U-25, A-53)', () => {
     expect(spoolerRow && resourceState(atOnce.world, spoolerRow.id)).toBe('Online');
   });
 
-  it('takes a group that is there, its disk included, and gives it its name (E-28)', () => {
+  it('reuses and renames an existing group, keeping its disk (E-28)', () => {
     const oneByOne = runWith([
       { type: 'renameGroup', group: 'Disk Group 1', name: 'PRINT' },
       { type: 'setGroupProperties', group: 'PRINT', description: 'Print', failoverPeriodHours: 2 },
@@ -145,7 +147,7 @@ describe('configureApplication (U-25, A-53)', () => {
     ]);
   });
 
-  it('makes the whole Exchange virtual server where name and disk are online (E-29, E-30)', () => {
+  it('creates a complete Exchange Virtual Server once the name and disk are online (E-29, E-30)', () => {
     const run = runWith([
       wizard({ application: null, virtualServer: { ...newServer, existingGroup: 'Disk Group 1' } }),
     ]);
@@ -187,51 +189,51 @@ describe('configureApplication (U-25, A-53)', () => {
     });
 
   it.each<readonly [what: string, command: Command, reason: string, part: string | undefined]>([
-    ['a group that is there', wizard({ group: 'Cluster Group' }), 'name.taken', 'group'],
-    ['no name', wizard({ group: ' ' }), 'name.empty', 'group'],
+    ['a duplicate group name', wizard({ group: 'Cluster Group' }), 'name.taken', 'group'],
+    ['an empty group name', wizard({ group: ' ' }), 'name.empty', 'group'],
     [
-      'a group that is not there',
+      'an unknown group',
       wizard({ virtualServer: { ...newServer, existingGroup: 'Nobody' } }),
       'group.unknown',
       undefined,
     ],
     [
-      'a stranger as preferred owner',
+      'an unknown preferred owner',
       wizard({ virtualServer: { ...newServer, policy: { preferredOwners: ['NODE9'] } } }),
       'node.unknown',
       'group',
     ],
     [
-      'too long a period (P-2)',
+      'a failover period that is too long (P-2)',
       wizard({ virtualServer: { ...newServer, policy: { failoverPeriodHours: 1194 } } }),
       'number.outOfRange',
       'policy',
     ],
-    ['an address that is taken', withIp({ address: '10.1.0.20' }), 'address.taken', 'ipAddress'],
-    ['an address of another subnet', withIp({ address: '10.9.0.20' }), 'address.wrongSubnet', 'ipAddress'],
-    ['no address', withIp({ address: '' }), 'parameter.missing', 'ipAddress'],
-    ['a network that is not there', withIp({ network: 'Nowhere' }), 'network.unknown', 'ipAddress'],
-    ['a name that is taken (V-17)', withName('NODE2'), 'name.taken', 'networkName'],
-    ['too long a name', withName('A-VERY-LONG-NAME'), 'name.tooLong', 'networkName'],
+    ['a duplicate address', withIp({ address: '10.1.0.20' }), 'address.taken', 'ipAddress'],
+    ['an address in the wrong subnet', withIp({ address: '10.9.0.20' }), 'address.wrongSubnet', 'ipAddress'],
+    ['an empty address', withIp({ address: '' }), 'parameter.missing', 'ipAddress'],
+    ['an unknown network', withIp({ network: 'Nowhere' }), 'network.unknown', 'ipAddress'],
+    ['a duplicate network name (V-17)', withName('NODE2'), 'name.taken', 'networkName'],
+    ['a network name that is too long', withName('A-VERY-LONG-NAME'), 'name.tooLong', 'networkName'],
     [
-      'an application without what it needs (R-55)',
+      'an application with missing dependencies (R-55)',
       wizard({ application: { ...spooler, resourceType: 'MSMQ', possibleOwners: [], dependsOn: [] } }),
       'resource.dependencyMissing',
       'application',
     ],
     [
-      'a group that is no virtual server',
+      'a group that is not a virtual server',
       wizard({ group: 'Disk Group 1', virtualServer: null }),
       'group.notVirtualServer',
       undefined,
     ],
     [
-      'nothing to do',
+      'an empty request',
       wizard({ group: 'Cluster Group', virtualServer: null, application: null }),
       'application.nothingToDo',
       undefined,
     ],
-  ])('refuses %s as a whole', (_what, command, reason, partOf) => {
+  ])('rejects %s and changes nothing', (_what, command, reason, partOf) => {
     const run = afterSetup();
     const before = run.world.entities;
     const verdict = run.try(command);
@@ -240,7 +242,7 @@ describe('configureApplication (U-25, A-53)', () => {
     expect(run.world.entities).toBe(before);
   });
 
-  it('asks without changing anything', () => {
+  it('can be queried without side effects', () => {
     const { world } = afterSetup();
     const before = JSON.stringify(world);
     expect(queryCommand(world, wizard())).toEqual({ ok: true, warnings: [] });

@@ -29,9 +29,9 @@ const store = 'Exchange Information Store Instance - (EVS1)';
 const mta = 'Exchange Message Transfer Agent Instance - (EVS1)';
 const smtp = 'SMTP Virtual Server Instance - (EVS1)';
 
-/** What random runs found: two things that each go well, and got stuck when they met. */
-describe('a resource that starts again while what it needs is stopping', () => {
-  test('gives way, and comes back with it (R-20, R-22)', () => {
+/** Regressions found by random runs: operations that work separately but stalled when they overlapped. */
+describe('starting a resource while its dependency is stopping', () => {
+  test('defers the restart until the dependency is back online (R-20, R-22)', () => {
     const run = builtRun();
     run.do({ type: 'failResource', resource: smtp });
     run.do({ type: 'failResource', resource: store });
@@ -42,7 +42,7 @@ describe('a resource that starts again while what it needs is stopping', () => {
     expect(mailState(run.world, 'evs:EVS1')).toBe('up');
   });
 
-  test('is refused when a person asks for it (U-16)', () => {
+  test('is rejected when requested by an administrator (U-16)', () => {
     const run = builtRun();
     run.do({ type: 'offlineResource', resource: 'IP (EVS1)' });
     run.waitUntil((world) => state(world, mta) === 'Offline', minutes(1));
@@ -56,7 +56,7 @@ describe('a resource that starts again while what it needs is stopping', () => {
   });
 });
 
-test('what has just failed goes offline after all that depends on it, when its group is taken offline (R-20)', () => {
+test('taking a group offline stops the dependents of a newly failed resource first (R-20)', () => {
   const run = builtRun();
   run.do({ type: 'failResource', resource: 'Disk S:' });
   run.do({ type: 'offlineGroup', group: 'EVS1' });
@@ -64,7 +64,7 @@ test('what has just failed goes offline after all that depends on it, when its g
   expect([state(run.world, 'SA (EVS1)'), state(run.world, store)]).toEqual(['Offline', 'Offline']);
 });
 
-test('a Cluster Group that is given up keeps the quorum online: without it there is no cluster (P-7, Q-46)', () => {
+test('the quorum stays online when the Cluster Group exceeds its failover threshold (P-7, Q-46)', () => {
   const run = builtRun();
   run.do({ type: 'setResourceProperties', resource: 'MSDTC', restartThreshold: 0 });
   run.do({ type: 'setGroupProperties', group: 'Cluster Group', failoverThreshold: 0 });
@@ -78,8 +78,8 @@ test('a Cluster Group that is given up keeps the quorum online: without it there
   expect(isIdle(run.world, 'Cluster Group')).toBe(true);
 });
 
-describe('a group on its way elsewhere', () => {
-  test('lets nothing in it start, come or go', () => {
+describe('a group that is being moved', () => {
+  test('rejects commands that start or add resources', () => {
     const run = builtRun();
     run.do({ type: 'moveGroup', group: 'Cluster Group', to: '' });
     run.waitUntil((world) => state(world, 'MSDTC') === 'Offline', minutes(1));
@@ -93,7 +93,7 @@ describe('a group on its way elsewhere', () => {
     expect(isIdle(run.world, 'Cluster Group')).toBe(true);
   });
 
-  test('goes to another node, or stays, when the node that it was promised to dies on the way (P-20, P-22)', () => {
+  test('stays on its owner if the only target node fails during the move (P-20, P-22)', () => {
     const run = builtRun();
     run.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
     run.wait(seconds(1));
@@ -103,7 +103,7 @@ describe('a group on its way elsewhere', () => {
     expect(mailState(run.world, 'evs:EVS1')).toBe('up');
   });
 
-  test('does not take the quorum to a node that its owner no longer hears (Q-17, W-26)', () => {
+  test('does not transfer the quorum to a node that its owner can no longer reach (Q-17, W-26)', () => {
     const run = builtRun();
     run.do({ type: 'setNetworkProperties', network: 'Public', role: 'client' });
     run.do({ type: 'moveGroup', group: 'Cluster Group', to: 'NODE2' });
@@ -114,7 +114,7 @@ describe('a group on its way elsewhere', () => {
     expect(nodeState(run.world, 'node:NODE2')).toBe('Down');
   });
 
-  test('forgets where it was going when the last node is gone, and comes up with the cluster (Q-46)', () => {
+  test('abandons the move when the last node stops, and comes online when the cluster restarts (Q-46)', () => {
     const run = builtRun();
     run.do({ type: 'pressPowerButton', device: 'ARRAY1' });
     run.wait(minutes(4));
@@ -126,7 +126,7 @@ describe('a group on its way elsewhere', () => {
   });
 });
 
-test('a resource that shares a dependency with one that runs cannot go to a group of another node (R-21)', () => {
+test('a resource cannot move to a group on another node while it shares a dependency with an online resource (R-21)', () => {
   const run = builtRun();
   run.do({ type: 'offlineResource', resource: mta });
   run.do({ type: 'moveGroup', group: 'Disk Group 1', to: 'NODE2' });
@@ -135,7 +135,7 @@ test('a resource that shares a dependency with one that runs cannot go to a grou
   expect(verdict).toMatchObject({ ok: false, reason: 'resource.notOffline' });
 });
 
-/** NODE2 is paused when the owner of everything dies. */
+/** Pauses NODE2, then cuts power to the node that owns every group. */
 function pausedSurvivor(): Run {
   const run = builtRun();
   run.do({ type: 'pauseNode', node: 'NODE2' });
@@ -144,8 +144,8 @@ function pausedSurvivor(): Run {
   return run;
 }
 
-describe('a paused node that is left alone', () => {
-  test('has the quorum and its group, but starts nothing; the other groups stay where they were (N-3, N-7, N-12, P-19, P-22)', () => {
+describe('a paused node that is the only survivor', () => {
+  test('takes over only the Cluster Group and starts only the quorum resource (N-3, N-7, N-12, P-19, P-22)', () => {
     const { world } = pausedSurvivor();
     expect(nodeState(world, 'node:NODE2')).toBe('Paused');
     expect(quorumOwner(world)).toBe('node:NODE2');
@@ -157,7 +157,7 @@ describe('a paused node that is left alone', () => {
     ]);
   });
 
-  test('starts everything once it is resumed', () => {
+  test('brings all groups online when it is resumed', () => {
     const run = pausedSurvivor();
     run.do({ type: 'resumeNode', node: 'NODE2' });
     run.wait(minutes(5));
@@ -165,7 +165,7 @@ describe('a paused node that is left alone', () => {
     expect(mailState(run.world, 'evs:EVS1')).toBe('up');
   });
 
-  test('keeps the quorum when the dead node comes back', () => {
+  test('keeps the quorum when the failed node rejoins', () => {
     const run = pausedSurvivor();
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     run.wait(minutes(8));
@@ -174,14 +174,14 @@ describe('a paused node that is left alone', () => {
     expect(ownerOf(run.world, 'Cluster Group')).toBe('node:NODE2');
   });
 
-  test('keeps the groups of the dead node when that is evicted (G-7, N-28)', () => {
+  test("takes ownership of the failed node's groups when that node is evicted (G-7, N-28)", () => {
     const run = pausedSurvivor();
     run.do({ type: 'evictNode', node: 'NODE1' });
     expect(ownerOf(run.world, 'EVS1')).toBe('node:NODE2');
     expect(resourceNamed(run.world, 'SA (EVS1)')?.possibleOwners).toEqual(['node:NODE2']);
   });
 
-  test('is handed the quorum by a node that stops in order', () => {
+  test('receives the quorum from a node that stops cleanly', () => {
     const run = builtRun();
     run.do({ type: 'pauseNode', node: 'NODE2' });
     run.do({ type: 'stopClusterService', node: 'NODE1' });
@@ -191,7 +191,7 @@ describe('a paused node that is left alone', () => {
     expect(state(run.world, 'Disk Q:')).toBe('Online');
   });
 
-  test('a preferred owner gets its group back when it is resumed, not before (P-31)', () => {
+  test('failback waits until the preferred owner is resumed (P-31)', () => {
     const run = builtRun();
     run.do({
       type: 'setGroupProperties',
@@ -214,8 +214,8 @@ describe('a paused node that is left alone', () => {
   });
 });
 
-describe('a node that stops in order', () => {
-  test('and loses its power meanwhile has died: the others need a regroup (N-20, N-21)', () => {
+describe('a clean Cluster service stop', () => {
+  test('becomes a node failure that requires a regroup if power is lost partway through (N-20, N-21)', () => {
     const run = builtRun();
     const before = run.world.events.length;
     run.do({ type: 'stopClusterService', node: 'NODE1' });
@@ -228,7 +228,7 @@ describe('a node that stops in order', () => {
     expect(mailState(run.world, 'evs:EVS1')).toBe('up');
   });
 
-  test('stops although its groups come back, since the node they went to has no path to the disks', () => {
+  test('completes even if the groups return because the target node has no storage path', () => {
     const run = builtRun();
     run.do({ type: 'disconnectCable', port: 'NODE2/hba1' });
     run.do({ type: 'stopClusterService', node: 'NODE1' });

@@ -17,7 +17,7 @@ import { twoNodeRoom } from '../../../support/worlds.ts';
 const fromBuilt = () => builtRun(5);
 const built = fromBuilt().world;
 
-/** Ms after `since` at which events of a type happened. */
+/** Returns the times of all events of a type, in milliseconds after `since`. */
 function times(world: World, since: number, type: DomainEventType): number[] {
   return world.events
     .filter((event) => event.type === type && event.at >= since)
@@ -26,7 +26,7 @@ function times(world: World, since: number, type: DomainEventType): number[] {
 
 const ownerOf = (world: World, group: string): string | undefined => groupNamed(world, group)?.owner;
 
-describe('the owner of everything loses its power (F-7)', () => {
+describe('power loss on the node that owns every group (F-7)', () => {
   let run: Run;
   const since = (): number => built.now;
 
@@ -36,20 +36,20 @@ describe('the owner of everything loses its power (F-7)', () => {
     run.wait(minutes(5));
   }, 120_000);
 
-  test('its heartbeats are missed on each network after 2.4 s: 1123 (W-5)', () => {
+  test('missed heartbeats are detected on each network after 2.4 s (event 1123, W-5)', () => {
     expect(times(run.world, since(), 'network.communicationLost')).toEqual([2_400, 2_400]);
   });
 
-  test('the regroup begins after six intervals, with the challenge for the quorum (W-6, Q-15)', () => {
+  test('regroup and quorum arbitration begin after six heartbeat intervals (W-6, Q-15)', () => {
     expect(times(run.world, since(), 'quorum.challenged')).toEqual([7_200]);
   });
 
-  test('the challenger waits 7 s and has the quorum about 10 s after it began (Q-16, Q-18)', () => {
+  test('the challenger waits 7 s and acquires the quorum about 10 s after arbitration begins (Q-16, Q-18)', () => {
     expect(times(run.world, since(), 'quorum.acquired')).toEqual([17_200]);
     expect(quorumOwner(run.world)).toBe('node:NODE2');
   });
 
-  test('until the regroup the dead node still counts as Up, then it is Down: 1135 (V-38)', () => {
+  test('the failed node is Up until the regroup marks it Down (event 1135, V-38)', () => {
     const before = drainUntil(new Run(twoNodeRoom(), 5).world, ms(0));
     expect(nodeState(before, 'node:NODE1')).toBe('Down');
     const early = fromBuilt();
@@ -60,7 +60,7 @@ describe('the owner of everything loses its power (F-7)', () => {
     expect(times(run.world, since(), 'node.removed')).toHaveLength(1);
   });
 
-  test('every group comes up on the survivor and the users have their mail again (P-34)', () => {
+  test('every group fails over to the surviving node and mailbox access is restored (P-34)', () => {
     expect(['Cluster Group', 'EVS1'].map((group) => ownerOf(run.world, group))).toEqual([
       'node:NODE2',
       'node:NODE2',
@@ -69,11 +69,11 @@ describe('the owner of everything loses its power (F-7)', () => {
     expect(usersWithoutMail(run.world)).toBe(0);
   });
 
-  test('the outage is put down to the one who held the button', () => {
+  test('the outage is attributed to the trainee who held the power button', () => {
     expect(new Set(run.world.ledger.entries.map((entry) => entry.kind))).toEqual(new Set(['ownAction']));
   });
 
-  test('the store comes up last because it replays its logs (E-48, E-49)', () => {
+  test('the store comes online last because it replays its logs (E-48, E-49)', () => {
     const online = run.world.events.filter(
       (event) => event.type === 'resource.stateChanged' && event.at > since() && event.data.to === 'online',
     );
@@ -84,13 +84,13 @@ describe('the owner of everything loses its power (F-7)', () => {
   });
 });
 
-describe('the nodes cannot hear each other', () => {
+describe('loss of all communication between the nodes', () => {
   const cutAll = (run: Run, node: string): void => {
     run.do({ type: 'disconnectCable', port: `${node}/nic2` });
     run.do({ type: 'disconnectCable', port: `${node}/nic1` });
   };
 
-  test('the node without the quorum is refused after 7 s and stops; the owner goes on (Q-17, V-43)', () => {
+  test('the challenger loses arbitration after 7 s and stops, and the quorum owner keeps running (Q-17, V-43)', () => {
     const run = fromBuilt();
     const since = run.world.now;
     cutAll(run, 'NODE2');
@@ -101,7 +101,7 @@ describe('the nodes cannot hear each other', () => {
     expect(nodeState(run.world, 'node:NODE2')).toBe('Down');
   });
 
-  test('it tries again every minute and joins once a cable is back (W-25, N-26)', () => {
+  test('the isolated node retries every minute and rejoins when a cable is reconnected (W-25, N-26)', () => {
     const run = fromBuilt();
     cutAll(run, 'NODE2');
     run.wait(minutes(3));
@@ -111,7 +111,7 @@ describe('the nodes cannot hear each other', () => {
     expect(nodeState(run.world, 'node:NODE2')).toBe('Up');
   });
 
-  test('a quorum owner that lost every interface gives way on 2003 (Q-27)', () => {
+  test('on Windows Server 2003, a quorum owner that loses every interface yields the quorum (Q-27)', () => {
     const run = fromBuilt();
     cutAll(run, 'NODE1');
     run.wait(minutes(4));
@@ -121,10 +121,10 @@ describe('the nodes cannot hear each other', () => {
   });
 });
 
-describe('a store that hangs', () => {
+describe('a hung store', () => {
   const store = { kind: 'resource', resource: 'Exchange Information Store Instance - (EVS1)' } as const;
 
-  test('keeps its users waiting from the first moment, long before anything fails (F-10, E-42)', () => {
+  test('affects users immediately, long before a failure is detected (F-10, E-42)', () => {
     const run = fromBuilt();
     run.do({ type: 'injectFault', fault: 'hangs', target: store });
     expect(mailState(run.world, 'evs:EVS1')).toBe('down');
@@ -137,8 +137,8 @@ describe('a store that hangs', () => {
   });
 });
 
-describe('one network fails', () => {
-  test('the private link: no group moves while the public network is mixed (F-1, Q-29)', () => {
+describe('failure of a single network', () => {
+  test('losing the private link moves no groups if the public network is mixed (F-1, Q-29)', () => {
     const run = fromBuilt();
     const since = run.world.now;
     run.do({ type: 'disconnectCable', port: 'NODE1/nic2' });
@@ -149,7 +149,7 @@ describe('one network fails', () => {
     expect(usersWithoutMail(run.world)).toBe(0);
   });
 
-  test('the private link, public for clients only: arbitration, the loser stops (F-2, Q-30)', () => {
+  test('losing the private link stops the arbitration loser if the public network is client-only (F-2, Q-30)', () => {
     const run = fromBuilt();
     run.do({ type: 'setNetworkProperties', network: 'Public', role: 'client' });
     run.do({ type: 'disconnectCable', port: 'NODE2/nic2' });
@@ -158,7 +158,7 @@ describe('one network fails', () => {
     expect(mailState(run.world, 'evs:EVS1')).toBe('up');
   });
 
-  test('the public link of the owner: the address fails three restarts and the group moves (F-3, W-18, W-20)', () => {
+  test("losing the owner's public link causes a failover after three IP Address restarts (F-3, W-18, W-20)", () => {
     const run = fromBuilt();
     const since = run.world.now;
     run.do({ type: 'disconnectCable', port: 'NODE1/nic1' });
@@ -166,13 +166,13 @@ describe('one network fails', () => {
     const failures = run.world.events.filter(
       (event) => event.type === 'resource.failed' && event.at > since && event.data.resource === 'IP (EVS1)',
     );
-    expect(failures).toHaveLength(4); // R-30: three restarts, the fourth failure moves the group
+    expect(failures).toHaveLength(4); // R-30: three restarts, then a failover on the fourth failure
     expect(failures[0]?.at).toBeLessThanOrEqual(since + 5_000); // R-31
     expect(ownerOf(run.world, 'EVS1')).toBe('node:NODE2');
     expect(mailState(run.world, 'evs:EVS1')).toBe('up');
   });
 
-  test('the public switch: nothing moves, nobody has mail until it is back (F-5, W-19)', () => {
+  test('losing the public switch affects all users until it is restored, but moves no groups (F-5, W-19)', () => {
     const run = fromBuilt();
     run.do({ type: 'disconnectCable', port: 'LAN-SW1/psu1' });
     run.wait(minutes(5));

@@ -6,7 +6,10 @@ import type { Run } from '../../../support/run.ts';
 
 type Change = Extract<DomainEvent, { type: 'resource.stateChanged' }>;
 
-/** How long each resource of EVS1 took to come online after the last thing that it needs, by type, when NODE1 dies now. */
+/**
+ * Cuts power to NODE1 and returns how long each EVS1 resource takes to come online after its last dependency,
+ * keyed by resource type.
+ */
 function timesAfterDeath(run: Run): Readonly<Record<string, number>> {
   const before = run.world.events.length;
   run.do({ type: 'holdPowerButton', device: 'NODE1' });
@@ -28,7 +31,7 @@ function timesAfterDeath(run: Run): Readonly<Record<string, number>> {
 const startOf = (world: World, before: number): number =>
   world.events.slice(before).find(({ type }) => type === 'group.failingOver')?.at ?? 0;
 
-test('what is done to other resources, or what they are called, does not change how long a failover takes', () => {
+test('failover timing is unaffected by resource names and by operations on other resources', () => {
   const quiet = timesAfterDeath(builtRun(3));
   const busy = builtRun(3);
   busy.do({ type: 'renameResource', resource: 'IP (EVS1)', name: 'Address of the mail' });
@@ -44,6 +47,6 @@ test('what is done to other resources, or what they are called, does not change 
   expect(Object.values(quiet).filter((time) => time > 0)).toHaveLength(10);
 });
 
-test('another seed is another stroke of luck', () => {
+test('failover timing varies with the seed', () => {
   expect(timesAfterDeath(builtRun(4))).not.toEqual(timesAfterDeath(builtRun(3)));
 });

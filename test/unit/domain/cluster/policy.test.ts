@@ -31,7 +31,7 @@ function failTimes(run: Run, count: number): void {
 }
 
 describe('restart policy', () => {
-  test('three failures restart in place, the fourth inside 15 minutes moves the group (R-30)', () => {
+  test('restarts a resource three times, then fails over on the fourth failure within 15 minutes (R-30)', () => {
     const run = fromBuilt();
     failTimes(run, 3);
     expect(owner(run.world, 'EVS1')).toBe('node:NODE1');
@@ -41,7 +41,7 @@ describe('restart policy', () => {
     expect(groupNamed(run.world, 'EVS1')?.failovers).toHaveLength(1); // P-10
   });
 
-  test('failures spread over more than the period are not added up (R-49)', () => {
+  test('does not count failures outside the restart period (R-49)', () => {
     const run = fromBuilt();
     for (let i = 0; i < 5; i++) {
       failTimes(run, 1);
@@ -50,7 +50,7 @@ describe('restart policy', () => {
     expect(owner(run.world, 'EVS1')).toBe('node:NODE1');
   });
 
-  test('threshold 0 moves the group at the first Initiate Failure (R-30a)', () => {
+  test('fails over on the first Initiate Failure when the threshold is 0 (R-30a)', () => {
     const run = fromBuilt();
     run.do({ type: 'setResourceProperties', resource: smtp, restartThreshold: 0 });
     failTimes(run, 1);
@@ -58,7 +58,7 @@ describe('restart policy', () => {
     expect(owner(run.world, 'EVS1')).toBe('node:NODE2');
   });
 
-  test('without Affect the group the resource stays failed and the rest stays online (R-48)', () => {
+  test('leaves the resource failed and the others online when "Affect the group" is cleared (R-48)', () => {
     const run = fromBuilt();
     run.do({ type: 'setResourceProperties', resource: smtp, restartThreshold: 0, restartAction: 'restart' });
     failTimes(run, 1);
@@ -70,7 +70,7 @@ describe('restart policy', () => {
     ]);
   });
 
-  test('a used-up failover threshold leaves the whole group down (P-7)', () => {
+  test('leaves the whole group down when the failover threshold is exceeded (P-7)', () => {
     const run = fromBuilt();
     run.do({ type: 'setResourceProperties', resource: smtp, restartThreshold: 0 });
     run.do({ type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 0 });
@@ -82,19 +82,19 @@ describe('restart policy', () => {
     expect(state(run.world, 'SA (EVS1)')).toBe('Offline');
   });
 
-  test('a failing resource takes its dependents offline and they return with it (R-22, E-21)', () => {
+  test('takes dependents offline when a resource fails and restarts them with it (R-22, E-21)', () => {
     const run = fromBuilt();
     run.do({ type: 'failResource', resource: 'Exchange Information Store Instance - (EVS1)' });
     run.wait(seconds(4));
     expect(state(run.world, 'Exchange MS Search Instance - (EVS1)')).not.toBe('Online');
-    expect(state(run.world, smtp)).toBe('Online'); // E-21: the flat tree
+    expect(state(run.world, smtp)).toBe('Online'); // E-21: SMTP does not depend on the store
     run.wait(minutes(4));
     expect(state(run.world, 'Exchange MS Search Instance - (EVS1)')).toBe('Online');
   });
 });
 
 describe('pause, stop and move', () => {
-  test('pausing moves nothing, and nothing can be moved there (N-6, N-7)', () => {
+  test('groups cannot be moved to a paused node (N-6, N-7)', () => {
     const run = fromBuilt();
     run.do({ type: 'pauseNode', node: 'NODE2' });
     expect(run.try({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' })).toMatchObject({
@@ -108,7 +108,7 @@ describe('pause, stop and move', () => {
     expect(nodeState(run.world, 'node:NODE2')).toBe('Paused');
   });
 
-  test('on a paused node resources can go offline but not come back (N-8)', () => {
+  test('resources on a paused node can be taken offline but not brought online (N-8)', () => {
     const run = fromBuilt();
     run.do({ type: 'pauseNode', node: 'NODE1' });
     run.do({ type: 'offlineResource', resource: smtp });
@@ -119,7 +119,7 @@ describe('pause, stop and move', () => {
     });
   });
 
-  test('paused survives a restart of the computer (N-9)', () => {
+  test('a node stays paused after a restart (N-9)', () => {
     const run = fromBuilt();
     run.do({ type: 'pauseNode', node: 'NODE2' });
     run.do({ type: 'restartComputer', node: 'NODE2' });
@@ -128,7 +128,7 @@ describe('pause, stop and move', () => {
     expect(nodeState(run.world, 'node:NODE2')).toBe('Paused');
   });
 
-  test('an orderly stop moves the groups first and needs no regroup (N-20)', () => {
+  test('a clean stop moves the groups first and requires no regroup (N-20)', () => {
     const run = fromBuilt();
     const since = run.world.events.length;
     run.do({ type: 'stopClusterService', node: 'NODE1' });
@@ -142,7 +142,7 @@ describe('pause, stop and move', () => {
     expect(nodeState(run.world, 'node:NODE1')).toBe('Down');
   });
 
-  test('the last node to stop takes everything down in order, and forms again (N-17)', () => {
+  test('the cluster can form again after its last node stops cleanly (N-17)', () => {
     const run = fromBuilt();
     run.do({ type: 'stopClusterService', node: 'NODE2' });
     run.wait(minutes(2));
@@ -156,7 +156,7 @@ describe('pause, stop and move', () => {
     expect(state(run.world, 'SA (EVS1)')).toBe('Online');
   });
 
-  test('a group taken offline stays so over a failover (G-12)', () => {
+  test('an offline group stays offline after a failover (G-12)', () => {
     const run = fromBuilt();
     run.do({ type: 'offlineGroup', group: 'EVS1' });
     run.wait(minutes(2));
@@ -166,7 +166,7 @@ describe('pause, stop and move', () => {
     expect(state(run.world, 'SA (EVS1)')).toBe('Offline');
   });
 
-  test('failback comes only with a preferred owner and permission (P-24 to P-26)', () => {
+  test('a group fails back to its preferred owner only if failback is allowed (P-24 to P-26)', () => {
     for (const [failback, expected] of [
       [{ kind: 'prevent' }, 'node:NODE2'],
       [{ kind: 'immediate' }, 'node:NODE1'],
@@ -182,7 +182,7 @@ describe('pause, stop and move', () => {
   });
 });
 
-describe('refusals', () => {
+describe('rejected commands', () => {
   test.each<[Command, ReasonCode]>([
     [{ type: 'deleteGroup', group: 'Cluster Group' }, 'group.isClusterGroup'],
     [{ type: 'deleteGroup', group: 'EVS1' }, 'group.notEmpty'],
@@ -197,14 +197,14 @@ describe('refusals', () => {
       'resource.notOffline',
     ],
     [{ type: 'onlineGroup', group: 'EVS9' }, 'group.unknown'],
-  ])('%j is refused: %s', (command, reason) => {
+  ])('rejects %j with %s', (command, reason) => {
     const run = fromBuilt();
     const before = run.world;
     expect(run.try(command)).toMatchObject({ ok: false, reason });
     expect({ ...run.world, events: [], seq: 0 }).toEqual({ ...before, events: [], seq: 0 });
   });
 
-  test('only one Distributed Transaction Coordinator a cluster (R-57)', () => {
+  test('allows only one Distributed Transaction Coordinator per cluster (R-57)', () => {
     const run = fromBuilt();
     const verdict = run.try({
       type: 'createResource',

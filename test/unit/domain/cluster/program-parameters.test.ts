@@ -35,23 +35,23 @@ const logged = (run: Run, resource: string): readonly number[] =>
       .map(({ eventId }) => eventId),
   );
 
-describe('parameters of File Share, Print Spooler and the generic types', () => {
+describe('File Share, Print Spooler and generic resource parameters', () => {
   const refusals: readonly (readonly [string, NewResource, object])[] = [
     ['a share without a name', share('X', { sharePath: 'S:\\X' }), { reason: 'parameter.missing' }],
     ['a share without a path', share('X', { shareName: 'X' }), { reason: 'parameter.missing' }],
-    ['half a path', share('X', { shareName: 'X', sharePath: 'S:' }), { reason: 'parameter.noPath' }],
+    ['an incomplete path', share('X', { shareName: 'X', sharePath: 'S:' }), { reason: 'parameter.noPath' }],
     [
-      'a name that no share may have',
+      'a share name with invalid characters',
       share('X', { shareName: 'A:B', sharePath: 'S:\\X' }),
       { reason: 'name.invalidCharacters' },
     ],
     [
-      'a name of 81 signs',
+      'an 81-character share name',
       share('X', { shareName: 'x'.repeat(81), sharePath: 'S:\\X' }),
       { reason: 'name.tooLong', params: { longest: 80 } },
     ],
     [
-      'a program without a folder',
+      'an application without a current directory',
       share('X', { commandLine: 'x.exe' }, { resourceType: 'Generic Application' }),
       { reason: 'parameter.missing', params: { parameter: 'currentDirectory' } },
     ],
@@ -66,18 +66,18 @@ describe('parameters of File Share, Print Spooler and the generic types', () => 
       { reason: 'parameter.missing', params: { parameter: 'scriptFilePath' } },
     ],
   ];
-  it.each(refusals)('refuse %s', (_, command, verdict) => {
+  it.each(refusals)('rejects %s', (_, command, verdict) => {
     expect(builtRun(7).try(command)).toMatchObject({ ok: false, ...verdict });
   });
 
-  it('let a share come online whose folder is on a disk that its node has, or on its own volume', () => {
+  it('brings a share online if its folder is on a local volume or a shared disk that the node owns', () => {
     const run = builtRun(7);
     const onDisk = { shareName: 'Public', sharePath: 'S:\\Public' };
     expect(online(run, share('On Disk', onDisk, { dependsOn: ['Disk S:'] }))).toBe('Online');
     expect(online(run, share('On C', { shareName: 'Tools', sharePath: 'C:\\Tools' }))).toBe('Online');
   });
 
-  it('fail where the folder is not, and log that the share could not be made (V-20)', () => {
+  it('fails the resource if its folder is missing, and logs event 1053 for a share (V-20)', () => {
     const run = builtRun(7);
     expect(online(run, share('Nowhere', { shareName: 'X', sharePath: 'X:\\Public' }))).toBe('Failed');
     expect(logged(run, 'Nowhere')).toEqual(expect.arrayContaining([1053, 1069]));
@@ -86,14 +86,14 @@ describe('parameters of File Share, Print Spooler and the generic types', () => 
     expect(logged(run, 'Tool')).not.toContain(1053);
   });
 
-  it('let a node offer a name of a share once', () => {
+  it('requires share names to be unique on a node', () => {
     const run = builtRun(7);
     expect(online(run, share('One', { shareName: 'Public', sharePath: 'C:\\One' }))).toBe('Online');
     expect(online(run, share('Two', { shareName: 'PUBLIC', sharePath: 'C:\\Two' }))).toBe('Failed');
     expect(logged(run, 'Two')).toContain(1053);
   });
 
-  it('may come with later lines, and are not taken away again (C-4)', () => {
+  it('allows required parameters to be set by later commands, but not cleared (C-4)', () => {
     const run = builtRun(7);
     run.do(share('Later', {}, { incomplete: true }));
     const set = (parameters: NewResource['parameters']): Command => ({

@@ -30,7 +30,7 @@ function moveTo(run: Run, to: string): void {
   expect(state(run)).toBe('Online');
 }
 
-/** IP (EVS1) is online on NODE1 and takes the key along. */
+/** Returns a run in which IP (EVS1) is online on NODE1 and has a checkpoint for the key. */
 function checkpointed(): Run {
   const run = builtRun(7);
   set(run, 'NODE1', 'Port', '8080');
@@ -40,14 +40,14 @@ function checkpointed(): Run {
 }
 
 describe('registry checkpoints (R-59)', () => {
-  it('leave a world without them as it was', () => {
+  it('add no fields to a world that does not use them', () => {
     const { world } = builtRun(7);
     expect(world.cluster).not.toHaveProperty('checkpointCopies');
     expect(nodeNamed(world, 'NODE1')).not.toHaveProperty('registry');
     expect(resourceNamed(world, resource)).not.toHaveProperty('checkpoints');
   });
 
-  it('save what the owner holds as soon as they are added', () => {
+  it("capture the owner's values as soon as they are added", () => {
     const [copy] = copies(checkpointed());
     expect(copy?.values.map(({ name, data }) => [name, data])).toEqual([
       ['Port', '8080'],
@@ -55,7 +55,7 @@ describe('registry checkpoints (R-59)', () => {
     ]);
   });
 
-  it('come with a new resource, each with its own event', () => {
+  it('can be created with a resource, and emit one event each', () => {
     const run = checkpointed();
     const fields = {
       description: '',
@@ -86,7 +86,7 @@ describe('registry checkpoints (R-59)', () => {
     expect(copies(run)).toHaveLength(3);
   });
 
-  it('save each change of the key and below it, with the new data', () => {
+  it('capture every change to the key and its subkeys', () => {
     const run = checkpointed();
     set(run, 'NODE1', 'port', '8081');
     set(run, 'NODE1', 'Log', 'E:\\Log', '\\Paths');
@@ -94,7 +94,7 @@ describe('registry checkpoints (R-59)', () => {
     expect(valuesOn(run, 'NODE2')).toEqual({ [`${key}|Port`]: '8081', [`${key}\\Paths|Log`]: 'E:\\Log' });
   });
 
-  it('are not written again when nothing of theirs has changed', () => {
+  it('are not rewritten if their values have not changed', () => {
     const run = checkpointed();
     const before = copies(run);
     run.do({
@@ -110,14 +110,14 @@ describe('registry checkpoints (R-59)', () => {
     expect(copies(run)).toBe(before);
   });
 
-  it('are in the registry before the resource is online, not when it is', () => {
+  it('are restored before the resource comes online', () => {
     const run = checkpointed();
     run.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
     run.waitUntil(() => valuesOn(run, 'NODE2')[`${key}|Port`] === '8080', minutes(5));
     expect(state(run)).toBe('Online Pending');
   });
 
-  it('overwrite what was edited while the resource was offline', () => {
+  it('overwrite edits made while the resource was offline', () => {
     const run = checkpointed();
     run.do({ type: 'offlineGroup', group: 'EVS1' });
     run.wait(minutes(5));
@@ -128,7 +128,7 @@ describe('registry checkpoints (R-59)', () => {
     expect(valuesOn(run, 'NODE1')).toEqual({ [`${key}|Port`]: '8080', [`${key}\\Paths|Log`]: 'D:\\Log' });
   });
 
-  it('keep saving after a move, from the new owner', () => {
+  it('track the new owner after a move', () => {
     const run = checkpointed();
     moveTo(run, 'NODE2');
     set(run, 'NODE2', 'Port', '9090');
@@ -153,7 +153,7 @@ describe('registry checkpoints (R-59)', () => {
     expect(valuesOn(run, 'NODE2')).toEqual({});
   });
 
-  it('come to the same hash in one jump', () => {
+  it('produce the same hash whether time advances in one step or many', () => {
     const hashes = [1, 60].map((pieces) => {
       const run = checkpointed();
       run.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
@@ -164,8 +164,8 @@ describe('registry checkpoints (R-59)', () => {
   });
 });
 
-describe('what becomes of the copies', () => {
-  it('they go with their checkpoint, and with their resource (R-27)', () => {
+describe('checkpoint files', () => {
+  it('are deleted with their checkpoint or resource (R-27)', () => {
     const run = checkpointed();
     run.do({ type: 'addRegistryCheckpoint', resource: 'Disk S:', key });
     run.do({ type: 'removeRegistryCheckpoint', resource: 'Disk S:', key });
@@ -176,7 +176,7 @@ describe('what becomes of the copies', () => {
     expect(copies(run)).toEqual([]);
   });
 
-  it('one that is lost is logged as 1024 by the node that tried, at each start (V-8)', () => {
+  it('cause event 1024 on the node that starts the resource if they are missing (V-8)', () => {
     const run = checkpointed();
     run.do({ type: 'injectFault', fault: 'quorumLogMissing', target: { kind: 'cluster' } });
     moveTo(run, 'NODE2');
@@ -187,18 +187,18 @@ describe('what becomes of the copies', () => {
   });
 });
 
-describe('refusals', () => {
+describe('rejected commands', () => {
   it.each([
     [{ type: 'addRegistryCheckpoint', resource: 'Nobody', key }, 'resource.unknown'],
     [{ type: 'addRegistryCheckpoint', resource, key: 'Software\\Nobody' }, 'registry.keyUnknown'],
     [{ type: 'addRegistryCheckpoint', resource, key: `${key}\\` }, 'registry.keyInvalid'],
     [{ type: 'addRegistryCheckpoint', resource, key: key.toUpperCase() }, 'checkpoint.exists'],
     [{ type: 'removeRegistryCheckpoint', resource, key: 'Software' }, 'checkpoint.unknown'],
-  ] as const)('%j → %s', (command, reason) => {
+  ] as const)('rejects %j with %s', (command, reason) => {
     expect(checkpointed().try(command)).toMatchObject({ ok: false, reason });
   });
 
-  it('nobody edits the registry of a computer that is off', () => {
+  it('rejects registry edits on a computer that is turned off', () => {
     const run = checkpointed();
     run.do({ type: 'holdPowerButton', device: 'NODE2' });
     const value = { key, name: 'Port', valueType: 'REG_SZ', data: '1' } as const;

@@ -30,7 +30,7 @@ const newCluster = {
   quorumDisk: 'Q',
 } as const satisfies Command;
 
-/** One node is left, with the virtual server on it. */
+/** Returns a run with one remaining node, which hosts the virtual server. */
 function lastNode(): Run {
   const run = builtRun();
   run.do({ type: 'stopClusterService', node: 'NODE2' });
@@ -39,8 +39,8 @@ function lastNode(): Run {
   return run;
 }
 
-describe('the last node is evicted (N-32)', () => {
-  it('warns of what goes with it and of Exchange that stays behind (N-33)', () => {
+describe('evicting the last node (N-32)', () => {
+  it('warns that the cluster will be removed and that Exchange will remain installed (N-33)', () => {
     const run = lastNode();
     const verdict = queryCommand(run.world, evict('NODE1'));
     expect(verdict).toMatchObject({
@@ -56,7 +56,7 @@ describe('the last node is evicted (N-32)', () => {
     expect(run.world.events.filter(({ type }) => type === 'cluster.removed')).toHaveLength(1);
   });
 
-  it('leaves ordinary disks with their volumes, mounted where the cluster had them (L-57)', () => {
+  it('leaves the shared disks mounted on that node as ordinary disks, with their volumes intact (L-57)', () => {
     const run = lastNode();
     run.do(evict('NODE1'));
     const disks = Object.values(run.world.entities.disk);
@@ -70,7 +70,7 @@ describe('the last node is evicted (N-32)', () => {
     expect(run.world.cluster).toBeNull();
   });
 
-  it('makes room for a new cluster, whose numbers begin anew (N-31)', () => {
+  it('allows a new cluster to be created, with node numbers starting at 1 (N-31)', () => {
     const run = lastNode();
     run.do(evict('NODE1'));
     run.do(newCluster);
@@ -81,7 +81,7 @@ describe('the last node is evicted (N-32)', () => {
     expect(nodeNamed(run.world, 'NODE1')).toMatchObject({ clusterMember: true, nodeNumber: 2 });
   });
 
-  it('leaves the users without mail until a virtual server of the name is there again (N-33)', () => {
+  it('causes an outage until a virtual server with the same name is created (N-33)', () => {
     const run = lastNode();
     run.do(evict('NODE1'));
     run.wait(minutes(10));
@@ -95,7 +95,7 @@ describe('the last node is evicted (N-32)', () => {
     expect(lostUserMs(run.world)).toBeGreaterThan(500 * minutes(15));
   });
 
-  test('work of Add Nodes that is under way fails with the cluster', () => {
+  test('fails an Add Nodes job that is in progress', () => {
     const run = lastNode();
     run.do({ type: 'addNode', node: 'NODE2', password: 'Str0ng!pass' });
     run.do(evict('NODE1'));
@@ -108,7 +108,7 @@ describe('the last node is evicted (N-32)', () => {
   });
 });
 
-describe('the cluster has another name (R-28)', () => {
+describe('renaming the cluster (R-28)', () => {
   const nameOf = (run: Run) => clusterNetworkName(run.world);
   const restart = (run: Run) => {
     run.do({ type: 'offlineResource', resource: 'Cluster Name' });
@@ -117,10 +117,10 @@ describe('the cluster has another name (R-28)', () => {
     run.wait(seconds(30));
   };
 
-  it('that is on the network once Cluster Name was offline and online', () => {
+  it('takes effect on the network after the Cluster Name resource is restarted', () => {
     const run = builtRun();
     const typed = type(run, 'cluster /rename:POST');
-    expect(typed.text).toMatch(/stored/);
+    expect(typed.text).toMatch(/properties were saved/);
     expect([run.world.cluster?.name, nameOf(run)]).toEqual(['POST', 'MAILCLUS']);
     run.do({ type: 'renameCluster', name: 'MAIL2' });
     expect(nameOf(run)).toBe('MAILCLUS');
@@ -131,7 +131,7 @@ describe('the cluster has another name (R-28)', () => {
     expect(nameOf(run)).toBe('MAIL2');
   });
 
-  it('at once while Cluster Name is offline, and without a warning', () => {
+  it('takes effect immediately, with no warning, if Cluster Name is offline', () => {
     const run = builtRun();
     run.do({ type: 'offlineResource', resource: 'Cluster Name' });
     run.wait(seconds(10));
@@ -139,7 +139,7 @@ describe('the cluster has another name (R-28)', () => {
     expect(nameOf(run)).toBe('POST');
   });
 
-  it('back to its old name before anything was restarted: nothing has changed', () => {
+  it('has no effect if the old name is restored before the resource is restarted', () => {
     const run = builtRun();
     run.do({ type: 'renameCluster', name: 'POST' });
     run.do({ type: 'renameCluster', name: 'MAILCLUS' });
@@ -148,7 +148,7 @@ describe('the cluster has another name (R-28)', () => {
     expect(nameOf(run)).toBe('MAILCLUS');
   });
 
-  it('by the parameters of Cluster Name as well, which are the same thing (G-10)', () => {
+  it("also works through the Cluster Name resource's parameters (G-10)", () => {
     const run = builtRun();
     run.do({ type: 'offlineResource', resource: 'Cluster Name' });
     run.wait(seconds(10));

@@ -4,14 +4,14 @@ import { type TargetQuestion, targetsByTheBook } from '../../../support/target-b
 
 const SITUATIONS = ['nodeFailure', 'resourceFailure', 'bestPossible'] as const;
 
-/** All subsets, in the order of the whole. */
+/** Returns all subsets, preserving element order. */
 function subsets<T>([first, ...rest]: readonly T[]): readonly (readonly T[])[] {
   if (first === undefined) return [[]];
   const without = subsets(rest);
   return [...without, ...without.map((some) => [first, ...some])];
 }
 
-/** All subsets in all orders: what a list of preferred owners can be. */
+/** Returns every permutation of every subset, which covers all possible preferred owner lists. */
 function orderedSubsets<T>(all: readonly T[]): readonly (readonly T[])[] {
   const longer = all.flatMap((first) =>
     orderedSubsets(all.filter((one) => one !== first)).map((rest) => [first, ...rest]),
@@ -20,8 +20,9 @@ function orderedSubsets<T>(all: readonly T[]): readonly (readonly T[])[] {
 }
 
 /**
- * Every question about a cluster of so many nodes. Up to four nodes with any nodes at all that repel; of five nodes only available
- * ones do, since there the others have been shown to make no difference.
+ * Yields every input for a cluster of `count` nodes. With up to four nodes, anti-affinity can apply to any
+ * node. With five, it applies only to available nodes, because the smaller cases show that the others have no
+ * effect.
  */
 function* questions(count: number): Generator<TargetQuestion> {
   const cluster = ['A', 'B', 'C', 'D', 'E'].slice(0, count);
@@ -49,7 +50,10 @@ function asked(question: TargetQuestion): TargetAnswer {
   });
 }
 
-/** The nodes that may come out, as one word: `BD` where chance decides between the two, nothing where the group stays. */
+/**
+ * Formats the candidate nodes as a string: `BD` for a random choice between B and D, or an empty string if
+ * the group does not move.
+ */
 function chosen(answer: TargetAnswer): string {
   if (answer.kind === 'none') return '';
   const nodes = answer.kind === 'node' ? [answer.node] : answer.nodes;
@@ -59,14 +63,14 @@ function chosen(answer: TargetAnswer): string {
     .join('');
 }
 
-describe('the choice of a target', () => {
+describe('failover target selection', () => {
   it.each([
     [2, 240],
     [3, 4_608],
     [4, 99_840],
     [5, 396_090],
   ])(
-    'on %i nodes is that of a second reading of P-13, P-14, P-15, P-16, P-17, P-18, P-20, P-21 and P-22',
+    'with %i nodes, matches an independent implementation of P-13, P-14, P-15, P-16, P-17, P-18, P-20, P-21 and P-22',
     (count, size) => {
       const wrong: unknown[] = [];
       let total = 0;

@@ -20,35 +20,38 @@ function ask(change: Partial<TargetQuestion>): string {
   return (answer.kind === 'node' ? [answer.node] : answer.nodes).map((node) => node.slice(5)).join('');
 }
 
-describe('target of a group', () => {
-  // The example of the source: preferred A, C, E; the list is A, C, E, B, D, F.
+describe('failover target selection', () => {
+  // The documented example: preferred owners A, C and E produce the node list A, C, E, B, D, F.
   test.each([
     ['node:C', 'E'],
     ['node:E', 'B'],
     ['node:F', 'A'],
-  ] as const)('preferred A, C, E, failing on %s: goes to %s (P-13, P-14)', (current, expected) => {
-    for (const situation of ['nodeFailure', 'resourceFailure'] as const) {
-      expect(
-        ask({
-          situation,
-          current,
-          preferred: ids('ACE'),
-          available: nodes.filter((node) => node !== current),
-        }),
-      ).toBe(expected);
-    }
-  });
+  ] as const)(
+    'with preferred owners A, C and E, fails over from %s to %s (P-13, P-14)',
+    (current, expected) => {
+      for (const situation of ['nodeFailure', 'resourceFailure'] as const) {
+        expect(
+          ask({
+            situation,
+            current,
+            preferred: ids('ACE'),
+            available: nodes.filter((node) => node !== current),
+          }),
+        ).toBe(expected);
+      }
+    },
+  );
 
-  test('resource failure without preferred owners: the next node id, wrapping (P-15)', () => {
+  test('picks the next node ID, wrapping around, after a resource failure with no preferred owners (P-15)', () => {
     expect(ask({ current: 'node:F' })).toBe('A');
     expect(ask({ current: 'node:B', available: ids('AEF') })).toBe('E');
   });
 
-  test('node failure without preferred owners: chance among all (P-16)', () => {
+  test('picks a random node after a node failure with no preferred owners (P-16)', () => {
     expect(ask({ situation: 'nodeFailure' })).toBe('BCDEF');
   });
 
-  test('Best Possible starts at the top; chance when no preferred owner is up (P-17, P-18)', () => {
+  test('Best Possible picks the first available preferred owner, or a random node if there is none (P-17, P-18)', () => {
     expect(
       ask({ situation: 'bestPossible', current: 'node:E', preferred: ids('ACE'), available: ids('BCD') }),
     ).toBe('C');
@@ -57,12 +60,12 @@ describe('target of a group', () => {
     ).toBe('BD');
   });
 
-  test('a node with a like group is skipped, unless every node has one (P-21)', () => {
+  test('skips nodes with an anti-affinity conflict unless every node has one (P-21)', () => {
     expect(ask({ available: ids('BCD'), repelling: ids('B') })).toBe('C');
     expect(ask({ available: ids('BCD'), repelling: ids('BCD') })).toBe('B');
   });
 
-  test('nobody available: nowhere (P-22)', () => {
+  test('returns no target if no node is available (P-22)', () => {
     expect(ask({ available: [] })).toBe('none');
   });
 });

@@ -19,7 +19,7 @@ function play(run: Run, ...steps: readonly (Command | number)[]): Run {
   return run;
 }
 
-/** The room of level 39 with a job on NODE1, without its fault and its deadline. */
+/** Sets up level 39 with a job on NODE1, but without the level's fault or time limit. */
 function room(other: Partial<World> = {}): Run {
   const { world } = oneLicence().frame();
   const run = new Run(twoNodeRoom());
@@ -32,8 +32,8 @@ function room(other: Partial<World> = {}): Run {
   return play(run, ...withJob);
 }
 
-describe('a run of GOexchange', () => {
-  it('is announced, begun and reported (GX-24, GX-25, GX-29, GX-31, GX-39)', () => {
+describe('a GOexchange maintenance run', () => {
+  it('sends advance notice, starts on schedule and produces a report (GX-24, GX-25, GX-29, GX-31, GX-39)', () => {
     const run = play(room(), daily, hours(6));
     const told = run.world.events.filter(({ type, at }) => type.startsWith('goexchange.') && at > 0);
     expect(told.map(({ type, at }) => `${type} ${at / 60_000}`)).toEqual([
@@ -52,7 +52,7 @@ describe('a run of GOexchange', () => {
     ]);
   });
 
-  it('gains nothing on the day after (GX-40)', () => {
+  it('finds no errors and reclaims no space when repeated the next day (GX-40)', () => {
     const [, second] = runsOf(play(room(), daily, hours(30)));
     expect(second?.stores[0]).toMatchObject({
       beforeMb: 6807,
@@ -61,7 +61,7 @@ describe('a run of GOexchange', () => {
     });
   });
 
-  it('may damage a store when its correction is torn off, and a whole one mends it (GX-48)', () => {
+  it('can damage a store if error correction is interrupted, and repairs it if rerun to completion (GX-48)', () => {
     const torn = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>
       play(room({ seed }), start, minutes(20), moveTo('NODE2'), minutes(10)),
     );
@@ -85,8 +85,8 @@ describe('a run of GOexchange', () => {
   });
 });
 
-describe('a plan of GOexchange', () => {
-  it('counts for a level only where it repeats and would be completed (X-7)', () => {
+describe('a GOexchange schedule', () => {
+  it('meets an objective only if it recurs and the job would complete (X-7)', () => {
     const met = (...steps: readonly (Command | number)[]) =>
       progressOf(play(room(), ...steps).world, { kind: 'maintenancePlanned', evs: 'EVS1' }).done;
     expect(met({ ...daily, endsAt: '01:02' })).toBe(1);
@@ -95,7 +95,7 @@ describe('a plan of GOexchange', () => {
     expect(met(daily, moveTo('NODE2'), minutes(10))).toBe(0);
   });
 
-  it('begins on its day, not beside another run, and not once it is taken back (GX-6)', () => {
+  it('starts the job on the specified day unless it is canceled or another run is in progress (GX-6)', () => {
     expect(runsOf(play(room(), { ...daily, daysLater: 2 }, hours(60)))).toMatchObject([
       { startedAt: hours(50) },
     ]);
@@ -105,7 +105,7 @@ describe('a plan of GOexchange', () => {
     expect(room().try({ ...daily, endsAt: '25:00' })).toMatchObject({ reason: 'time.invalid' });
   });
 
-  it('comes back with the backup of its node, and the run that was under way does not (GX-2)', () => {
+  it("is restored from the node's backup, without resuming the run that was in progress (GX-2)", () => {
     const node = 'NODE1';
     const run = play(
       room(),
@@ -131,8 +131,8 @@ describe('a plan of GOexchange', () => {
   });
 });
 
-describe('a licence of GOexchange', () => {
-  it('for one run is not renewed by licensing anew, and stays (GX-50, GX-51)', () => {
+describe('a GOexchange license', () => {
+  it('cannot be renewed by relicensing or revoked if it covers a single run (GX-50, GX-51)', () => {
     const run = room({ boughtLicences: { licences: 1, mailboxes: 250, runs: 1 } });
     play(run, start, hours(4), { type: 'licenseGoExchange', node: 'NODE1' }, start, hours(1));
     expect(resultsOf(run)).toEqual(['completed', 'runsUsedUp']);
@@ -142,7 +142,7 @@ describe('a licence of GOexchange', () => {
     });
   });
 
-  it('moves only from a server that is retired (GX-45, GX-51)', () => {
+  it('can be transferred only from a retired server (GX-45, GX-51)', () => {
     const there = (command: Command) => ({ ...command, node: 'NODE2' });
     const run = play(
       room(),

@@ -4,7 +4,7 @@ import { computerMachine } from '../../../../src/domain/windows/computer-machine
 
 const timer = (name: string, state: string) => `xstate.after.${name}.computer.${state}`;
 
-/** Sends events in turn; gives the path of states and all actions. */
+/** Sends the events in order and returns the states visited, the actions run and the timers started. */
 function play(
   input: { running: boolean } | undefined,
   ...events: { type: string; deviceOn?: boolean; bootable?: boolean }[]
@@ -32,13 +32,13 @@ function play(
 
 const boot = [{ type: 'POWER_ON' }, { type: timer('bootMs', 'starting') }];
 
-describe('a computer', () => {
-  it('is off at first, or runs when the level says so', () => {
+describe('computer state machine', () => {
+  it('starts in the off state unless the level specifies that it is running', () => {
     expect(play(undefined).path).toEqual(['off']);
     expect(play({ running: true }).path).toEqual(['running']);
   });
 
-  it('boots in its time, and only with its device on', () => {
+  it('boots after the boot delay, and only if the device is on', () => {
     expect(play(undefined, { type: 'POWER_ON', deviceOn: false }).path).toEqual(['off', 'off']);
     expect(play(undefined, ...boot)).toEqual({
       path: ['off', 'starting', 'running'],
@@ -47,7 +47,7 @@ describe('a computer', () => {
     });
   });
 
-  it('shuts down in order and switches off', () => {
+  it('shuts down cleanly and turns off', () => {
     const { path, actions } = play(
       { running: true },
       { type: 'SHUT_DOWN' },
@@ -58,7 +58,7 @@ describe('a computer', () => {
     expect(actions).toEqual(['stopping', 'stopped', 'switchOff', 'switchOff']);
   });
 
-  it('restarts, and the shutdown after that is a plain one', () => {
+  it('restarts without turning the next shutdown into a restart', () => {
     const { path } = play(
       { running: true },
       { type: 'RESTART' },
@@ -71,7 +71,7 @@ describe('a computer', () => {
   });
 
   it.each(['running', 'starting', 'shuttingDown'])(
-    'dies from %s when the power goes, and says so at the next boot',
+    'turns off on power loss while %s and reports an unexpected shutdown at the next boot',
     (from) => {
       const way = { running: [], starting: [], shuttingDown: [{ type: 'SHUT_DOWN' }] }[from] ?? [];
       const begin = from === 'starting' ? [{ type: 'POWER_ON' }] : [...boot, ...way];
@@ -85,7 +85,7 @@ describe('a computer', () => {
     },
   );
 
-  it('hangs until the button cuts its power', () => {
+  it('stays hung until its power is cut', () => {
     const { path, actions } = play(
       { running: true },
       { type: 'HANG' },
@@ -96,7 +96,7 @@ describe('a computer', () => {
     expect(path).toEqual(['running', 'hung', 'hung', 'off', 'starting', 'running']);
     expect(actions).toEqual(['hung', 'switchOff', 'died', 'started true']);
   });
-  it('without a system waits for Setup, which ends in a clean start', () => {
+  it('waits for Setup if it has no operating system, then boots cleanly', () => {
     const lost = { type: 'SYSTEM_LOST' };
     const { path, actions } = play(
       { running: true },
@@ -112,9 +112,9 @@ describe('a computer', () => {
   });
 
   it.each([
-    ['a loss of power', { type: 'POWER_LOST', deviceOn: false }, 'off'],
-    ['another dead disk', { type: 'SYSTEM_LOST' }, 'noSystem'],
-  ])('loses what Setup was at by %s', (_name, event, after) => {
+    ['a power loss', { type: 'POWER_LOST', deviceOn: false }, 'off'],
+    ['another disk failure', { type: 'SYSTEM_LOST' }, 'noSystem'],
+  ])('aborts Setup after %s', (_name, event, after) => {
     const start = { type: 'POWER_ON', bootable: false };
     const { path, actions } = play(undefined, start, { type: 'SETUP' }, event);
     expect(path).toEqual(['off', 'noSystem', 'setup', after]);

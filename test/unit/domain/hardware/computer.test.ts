@@ -39,7 +39,7 @@ function hang(run: Run): void {
 }
 
 describe('a server', () => {
-  it('starts in its time after the press, with links before Windows', () => {
+  it('boots when the power button is pressed, bringing its links up before Windows starts', () => {
     const run = new Run(twoNodeRoom());
     for (const command of wiring) run.do(command);
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
@@ -55,7 +55,7 @@ describe('a server', () => {
     expect(told(run, 'link.up').map((event) => event.at)).not.toContain(run.world.now);
   });
 
-  it('shuts down in order at a press, and ends switched off', () => {
+  it('shuts down cleanly and turns off when the power button is pressed', () => {
     const run = room();
     expect(run.try({ type: 'pressPowerButton', device: 'NODE1' })).toMatchObject({
       ok: true,
@@ -69,7 +69,7 @@ describe('a server', () => {
     expect(told(run, 'computer.died')).toHaveLength(0);
   });
 
-  it('survives the loss of one feed, dies with the last and stays off when power returns', () => {
+  it('survives losing one power feed but not both, and stays off when power returns', () => {
     const run = room();
     run.do({ type: 'disconnectCable', port: 'NODE1/psu1' });
     expect(state(run.world)).toBe('running');
@@ -85,7 +85,7 @@ describe('a server', () => {
     expect(told(run, 'computer.started').at(-1)?.data).toEqual({ node: 'NODE1', unexpectedShutdown: true });
   });
 
-  it('hangs with lit links until the button is held', () => {
+  it('stays hung until the power button is held', () => {
     const run = room();
     hang(run);
     expect(deviceStatus(run.world, 'dev:NODE1')).toBe('hung');
@@ -100,7 +100,7 @@ describe('a server', () => {
     expect(state(run.world)).toBe('running');
   });
 
-  it('restarts without losing its power', () => {
+  it('restarts without powering off', () => {
     const run = room();
     run.do({ type: 'restartComputer', node: 'NODE1' });
     run.wait(run.world.timing.shutdownMs);
@@ -110,7 +110,7 @@ describe('a server', () => {
     expect(told(run, 'device.poweredOff')).toHaveLength(0);
   });
 
-  it('takes its work down with it', () => {
+  it('fails its running jobs when it loses power', () => {
     const run = room();
     run.do({ type: 'initialiseDisk', node: 'NODE1', disk: 1 });
     run.do({ type: 'formatVolume', node: 'NODE1', disk: 1, fileSystem: 'NTFS', label: '', letter: 'Q' });
@@ -124,7 +124,7 @@ describe('a server', () => {
     expect(run.world.entities.disk['disk:1']?.volume).toBeNull();
   });
 
-  it('warns before a shutdown that would stop work', () => {
+  it('warns before a shutdown that would interrupt a job', () => {
     const run = room();
     run.do({ type: 'initialiseDisk', node: 'NODE1', disk: 1 });
     run.do({ type: 'formatVolume', node: 'NODE1', disk: 1, fileSystem: 'NTFS', label: '', letter: 'Q' });

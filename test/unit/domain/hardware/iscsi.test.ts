@@ -44,7 +44,10 @@ const reasonOf = (run: Run, command: Command) => {
   return verdict.ok ? 'ok' : verdict.reason;
 };
 
-/** Both servers by their second adapter on one switch with an iSCSI array, everything on and addressed. */
+/**
+ * Connects an iSCSI array and each server's second adapter to one switch, turns everything on and assigns
+ * addresses.
+ */
 function lan(): Run {
   const run = new Run(roomWithShelf());
   run.do({ type: 'placeDevice', model: 'storage-array-iscsi', name: 'STORE', rack: 'A', unit: 26 });
@@ -66,8 +69,8 @@ function lan(): Run {
 const sight = ({ world }: { readonly world: World }) =>
   (['node:NODE1', 'node:NODE2'] as const).map((node) => blindReason(world, node, 'disk:3') ?? 'seen');
 
-describe('an array on the LAN (T-18)', () => {
-  it('is seen by those whose initiator is logged on', () => {
+describe('an iSCSI array (T-18)', () => {
+  it('is visible only to servers whose initiator is logged on', () => {
     const run = lan();
     expect(sight(run)).toEqual(['notLoggedOn', 'notLoggedOn']);
     expect(reasonOf(run, logOn('NODE1'))).toBe('iscsi.targetUnknown');
@@ -80,7 +83,7 @@ describe('an array on the LAN (T-18)', () => {
     expect(reasonOf(run, { type: 'initialiseDisk', node: 'NODE2', disk: 3 })).toBe('disk.notVisible');
   });
 
-  it('is reached on one wire and in one subnet only', () => {
+  it('is reachable only from the same LAN segment and subnet', () => {
     const run = lan();
     run.do(add('NODE1'));
     run.do(logOn('NODE1'));
@@ -96,7 +99,7 @@ describe('an array on the LAN (T-18)', () => {
     expect(sight(run)).toEqual(['noPath', 'noPath']);
   });
 
-  it('needs no switch: each of its ports can lead to one server', () => {
+  it('supports direct connections from its ports to servers', () => {
     const run = lan();
     run.do({ type: 'disconnectCable', port: 'NODE2/nic2' });
     run.do(cable('crossover', 'NODE2/nic2', 'STORE/b0'));
@@ -107,7 +110,7 @@ describe('an array on the LAN (T-18)', () => {
     expect(sight(run)[1]).toBe('seen');
   });
 
-  it('counts as many ways as there are ports that answer and connections to reach them by', () => {
+  it('requires a reachable port and a separate network connection for each storage path', () => {
     const run = lan();
     run.do(add('NODE1'));
     run.do(logOn('NODE1'));
@@ -127,13 +130,13 @@ describe('an array on the LAN (T-18)', () => {
     expect(sight(run)[0]).toBe('seen');
   });
 
-  it('lets a server do without a controller for shared disks', () => {
+  it('removes the need for a storage adapter in a server', () => {
     const run = lan();
     run.do({ type: 'placeDevice', model: 'server-2u-pci', name: 'NEW', rack: 'A', unit: 21 });
     expect(missingParts(run.world)).toEqual([{ part: 'networkAdapter', device: 'NEW' }]);
   });
 
-  it('is forgotten when it leaves the room', () => {
+  it("is dropped from the initiator's targets when it is removed from the rack", () => {
     const run = lan();
     run.do(add('NODE1'));
     run.do(logOn('NODE1'));
@@ -149,7 +152,7 @@ describe('the iSCSI initiator (T-18)', () => {
     run.wait(minutes(6));
   };
 
-  it('logs on again when Windows starts, but to persistent targets only', () => {
+  it('reconnects only to persistent targets when Windows starts', () => {
     const run = lan();
     run.do(add('NODE1'));
     run.do(logOn('NODE1', false));
@@ -164,7 +167,7 @@ describe('the iSCSI initiator (T-18)', () => {
     expect(sight(run)[0]).toBe('notLoggedOn');
   });
 
-  it('does not log off from disks that are in use, and keeps a persistent target when it does', () => {
+  it('rejects logoff while disks are in use, and keeps a target persistent after logoff', () => {
     const run = lan();
     const off: Command = { type: 'logOffTarget', node: 'NODE1', target: 'STORE' };
     run.do(add('NODE1'));
@@ -181,7 +184,7 @@ describe('the iSCSI initiator (T-18)', () => {
     expect(sight(run)[0]).toBe('seen');
   });
 
-  it('refuses what it knows, what it does not know and what it is', () => {
+  it('rejects invalid, duplicate, unknown or unreachable portals and targets', () => {
     const run = lan();
     expect(reasonOf(run, add('NODE9'))).toBe('node.unknown');
     expect(reasonOf(run, add('NODE1', '192.168'))).toBe('address.invalid');
@@ -198,7 +201,7 @@ describe('the iSCSI initiator (T-18)', () => {
     expect(reasonOf(run, forget)).toBe('iscsi.notPersistent');
   });
 
-  it('is worked at the prompt as well', () => {
+  it('can be managed with iscsicli', () => {
     const run = lan();
     typeLine(run, `iscsicli QAddTargetPortal ${portal}`);
     expect(typeLine(run, 'iscsicli ListTargetPortals').text).toContain(portal);
@@ -213,7 +216,7 @@ describe('the iSCSI initiator (T-18)', () => {
   });
 });
 
-describe('the address of an iSCSI port (T-18)', () => {
+describe('an iSCSI port address (T-18)', () => {
   const set = (port: PortId, value: string, mask = '255.255.255.0'): Command => ({
     type: 'setPortalAddress',
     port,
@@ -221,7 +224,7 @@ describe('the address of an iSCSI port (T-18)', () => {
     mask,
   });
 
-  it('is one that nobody has, and is set while the array is on', () => {
+  it('must be valid and unique, and can be set only while the array is on', () => {
     const run = lan();
     expect(reasonOf(run, set('STORE/a0', '192.168.130.1'))).toBe('address.taken');
     expect(reasonOf(run, set('STORE/a0', '192.168.131.101'))).toBe('address.taken');
@@ -236,7 +239,7 @@ describe('the address of an iSCSI port (T-18)', () => {
     expect(reasonOf(run, set('STORE/a0', '192.168.130.10'))).toBe('device.notOn');
   });
 
-  it('is what the portal is called from then on', () => {
+  it('breaks existing sessions when it is moved to another subnet', () => {
     const run = lan();
     run.do(add('NODE1'));
     run.do(logOn('NODE1'));

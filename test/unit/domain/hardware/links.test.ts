@@ -7,7 +7,7 @@ import { breakPort, changeDevice, twoNodeRoom } from '../../../support/worlds.ts
 const cable = (cableKind: CableKind, from: PortId, to: PortId) =>
   ({ type: 'connectCable', cableKind, from, to }) as const;
 
-/** Both nodes cabled and switched on, without the heartbeat cable. */
+/** Cables and turns on both nodes, but omits the heartbeat cable. */
 function room(): Run {
   const run = new Run(twoNodeRoom());
   for (const command of wiring)
@@ -17,7 +17,7 @@ function room(): Run {
 }
 
 describe('a LAN link', () => {
-  it('needs a crossover cable between two adapters', () => {
+  it('requires a crossover cable between two adapters', () => {
     const run = room();
     run.do(cable('lan', 'NODE1/nic2', 'NODE2/nic2'));
     expect(portLink(run.world, 'NODE1/nic2')).toBe('down');
@@ -27,7 +27,7 @@ describe('a LAN link', () => {
     expect(portLink(run.world, 'NODE2/nic2')).toBe('up');
   });
 
-  it('needs both ends on and whole', () => {
+  it('requires both ends to be turned on and healthy', () => {
     const run = room();
     expect(portLink(run.world, 'NODE1/nic1')).toBe('up');
     expect(portLink(breakPort(run.world, 'LAN-SW1/5'), 'NODE1/nic1')).toBe('down');
@@ -36,7 +36,7 @@ describe('a LAN link', () => {
     expect(portLink(run.world, 'LAN-SW1/5')).toBe('down');
   });
 
-  it('is told apart from one that merely waits for a device', () => {
+  it('distinguishes a failure from a device that is off or has no power', () => {
     const run = room();
     expect(lineState(run.world, 'NODE1/nic1')).toBe('up');
     expect(lineState(run.world, 'NODE1/nic2')).toBe('none');
@@ -49,7 +49,7 @@ describe('a LAN link', () => {
     expect(lineState(run.world, 'LAN-SW1/5')).toBe('noPower');
   });
 
-  it('tells each end once when it comes and goes', () => {
+  it('emits one event per end when it goes down or comes up', () => {
     const run = room();
     const before = run.world.events.length;
     run.do({ type: 'disconnectCable', port: 'NODE1/nic1' });
@@ -65,7 +65,7 @@ describe('a LAN link', () => {
 });
 
 describe('LAN segments', () => {
-  it('join what hangs on one switch and leave the heartbeat apart', () => {
+  it('include all ports on a switch, but not the crossover heartbeat link', () => {
     const run = room();
     run.do(cable('crossover', 'NODE1/nic2', 'NODE2/nic2'));
     const { world } = run;
@@ -80,13 +80,13 @@ describe('LAN segments', () => {
     expect(segmentHasUplink(world, heartbeat ?? '')).toBe(false);
   });
 
-  it('take in the heartbeat that somebody plugs into the public switch', () => {
+  it('include a heartbeat adapter that is connected to the public switch', () => {
     const run = room();
     run.do(cable('lan', 'NODE1/nic2', 'LAN-SW1/7'));
     expect(lanSegment(run.world, 'NODE1/nic2')).toBe(lanSegment(run.world, 'NODE1/nic1'));
   });
 
-  it('end with the switch', () => {
+  it('disappear when the switch loses power', () => {
     const run = room();
     run.do({ type: 'disconnectCable', port: 'LAN-SW1/psu1' });
     expect(lanSegment(run.world, 'NODE1/nic1')).toBeNull();

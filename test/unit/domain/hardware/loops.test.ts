@@ -19,7 +19,7 @@ const place = (name: string, unit: number): Command => ({
   unit,
 });
 
-/** Both nodes and the array on one hub, everything on. */
+/** Connects both nodes and the array to one hub and turns everything on. */
 function loop(): Run {
   const run = new Run(roomWithShelf());
   for (const command of wiring)
@@ -40,8 +40,8 @@ const toldOf = (run: Run, type: DomainEvent['type']) =>
 const since = (run: Run, from: number, type: DomainEvent['type']) =>
   toldOf(run, type).filter(([at]) => Number(at) >= from);
 
-describe('a Fibre Channel loop in a hub (T-16)', () => {
-  it('leads to the array, and has all of its servers on one loop', () => {
+describe('a Fibre Channel arbitrated loop (T-16)', () => {
+  it('connects all servers on the hub to the array and does not support zoning', () => {
     const run = loop();
     expect(hasStoragePath(run.world, 'node:NODE1', 'disk:1')).toBe(true);
     expect(serversOnLoop(run.world, 'dev:ARRAY1')).toEqual(['dev:NODE1', 'dev:NODE2']);
@@ -50,7 +50,7 @@ describe('a Fibre Channel loop in a hub (T-16)', () => {
     });
   });
 
-  it('is initialised anew when something comes or goes, and carries data after three seconds', () => {
+  it('reinitializes for three seconds when a device is connected or disconnected', () => {
     const run = loop();
     const { now } = run.world;
     run.do({ type: 'disconnectCable', port: 'NODE2/hba1' });
@@ -66,7 +66,7 @@ describe('a Fibre Channel loop in a hub (T-16)', () => {
     expect(run.world.entities.device['dev:HUB']).not.toHaveProperty('silentUntil');
   });
 
-  it('is one loop over two hubs that are joined', () => {
+  it('spans two connected hubs', () => {
     const run = loop();
     run.do(place('TOO', 21));
     run.do(plug('TOO/psu1', 'PDU-A/out8', 'power'));
@@ -82,7 +82,7 @@ describe('a Fibre Channel loop in a hub (T-16)', () => {
     expect(serversOnLoop(run.world, 'dev:ARRAY1')).toEqual(['dev:NODE1']);
   });
 
-  it('is forgotten when its hub leaves the room', () => {
+  it('stops initializing when its hub is removed', () => {
     const run = loop();
     const { now } = run.world;
     for (const port of ['HUB/1', 'HUB/2', 'HUB/3', 'HUB/psu1'] as const)

@@ -37,8 +37,8 @@ const leftOf = (world: World, model: string) =>
   world.shelf?.devices.find((each) => each.model === model)?.left;
 const nicIds = (world: World) => rows(world, 'nic').map(({ id }) => id as string);
 
-describe('devices of the shelf', () => {
-  it('go into a rack, dark and with Windows outside of any domain (L-60)', () => {
+describe('devices from the parts shelf', () => {
+  it('are turned off and not joined to a domain when installed (L-60)', () => {
     const run = new Run(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
     expect(leftOf(run.world, 'server-2u-pci')).toBe(1);
@@ -55,7 +55,7 @@ describe('devices of the shelf', () => {
     expect(reasonOf(run, { type: 'removeDevice', device: 'NEW' })).toBe('device.stillOn');
   });
 
-  it('are refused where they do not fit, and when none is left', () => {
+  it('are rejected if they do not fit or are out of stock', () => {
     const run = new Run(roomWithShelf());
     expect(reasonOf(run, place('server-2u', 'NEW'))).toBe('part.unknown');
     expect(reasonOf(run, place('server-2u-pci', 'no good'))).toBe('name.invalidCharacters');
@@ -68,7 +68,7 @@ describe('devices of the shelf', () => {
     expect(reasonOf(new Run(twoNodeRoom()), place('ups-2u', 'NEW'))).toBe('part.unknown');
   });
 
-  it('are warned about when the list of cluster hardware does not have them (L-49)', () => {
+  it('trigger a warning if they are not listed as cluster-compatible (L-49)', () => {
     const run = new Run(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
     expect(reasonOf(run, place('storage-array-basic', 'PLAIN', 20))).toEqual(['part.listedAlone']);
@@ -76,7 +76,7 @@ describe('devices of the shelf', () => {
     expect(reasonOf(run, cardInto(2, 'scsi'))).toEqual([]);
   });
 
-  it('go back with their cards, and leave nothing behind', () => {
+  it('return to the shelf with their cards and leave no state behind', () => {
     const run = new Run(roomWithShelf());
     const before = run.world;
     run.do(place('server-2u-pci', 'NEW'));
@@ -95,8 +95,8 @@ describe('devices of the shelf', () => {
   });
 });
 
-describe('cards of the shelf', () => {
-  it('bring a socket, and Windows a connection on it (L-50, L-51)', () => {
+describe('cards from the parts shelf', () => {
+  it('add a port and, for network cards, a Windows connection (L-50, L-51)', () => {
     const run = new Run(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
     for (const [slot, card] of [
@@ -122,7 +122,7 @@ describe('cards of the shelf', () => {
     expect(reasonOf(run, { type: 'removeCard', device: 'NODE1', slot: 1 })).toBe('device.noSlots');
   });
 
-  it('come last in the binding order and leave it as they go (W-37)', () => {
+  it('are appended to the binding order when installed and dropped from it when removed (W-37)', () => {
     const run = new Run(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
     run.do(cardInto(1, 'network'));
@@ -140,7 +140,7 @@ describe('cards of the shelf', () => {
     expect(order()).toEqual(['nic:NEW/nic1', 'nic:NEW/nic3']);
   });
 
-  it('stay in while a cable is in them', () => {
+  it('cannot be removed while a cable is connected', () => {
     const run = new Run(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
     run.do(cardInto(1, 'network'));
@@ -149,8 +149,8 @@ describe('cards of the shelf', () => {
   });
 });
 
-describe('what is missing for a cluster', () => {
-  it('is what servers lack, and what the room lacks (L-50 to L-52)', () => {
+describe('missing cluster hardware', () => {
+  it('includes server adapters and the storage array (L-50 to L-52)', () => {
     const setup = roomWithShelf();
     const run = new Run({
       ...setup,
@@ -170,8 +170,8 @@ describe('what is missing for a cluster', () => {
   });
 });
 
-describe('free places', () => {
-  it('are all that placing accepts, and no other', () => {
+describe('free rack positions', () => {
+  it('are exactly those that placeDevice accepts', () => {
     const run = new Run(roomWithShelf());
     const array = fullShelf.devices.find(({ model }) => model === 'storage-array');
     const free = freePlaces(run.world, array ?? { heightUnits: 3 }).map(({ unit }) => unit);
@@ -183,8 +183,8 @@ describe('free places', () => {
   });
 });
 
-describe('any order of placing, fitting and taking out', () => {
-  it('leaves every row with what it belongs to', () => {
+describe('randomly installing and removing parts', () => {
+  it('leaves no dangling references', () => {
     for (let seed = 1; seed <= 12; seed += 1) {
       const run = new Run(roomWithShelf(), seed);
       let pick = seed * 7_919;

@@ -19,7 +19,7 @@ function withBrokenDevice(world: World, id: DeviceId): World {
 }
 
 describe('power', () => {
-  it('reaches what the electrician cabled and nothing else', () => {
+  it('initially reaches only the prewired devices', () => {
     const { world } = new Run(twoNodeRoom());
     expect(hasPower(world, 'dev:LAN-SW1')).toBe(true);
     expect(isDeviceOn(world, 'dev:DC1')).toBe(true);
@@ -40,7 +40,7 @@ describe('power', () => {
     expect(deviceStatus(run.world, 'dev:NODE1')).toBe('off');
   });
 
-  it('does not come out of a broken strip, and lights the sockets that carry', () => {
+  it('shows connected ports as live and is cut off by a failed power strip', () => {
     const run = new Run(twoNodeRoom());
     run.do(power('NODE1/psu1', 'PDU-A/out2'));
     expect(portLink(run.world, 'NODE1/psu1')).toBe('up');
@@ -52,7 +52,7 @@ describe('power', () => {
     expect(deviceStatus(broken, 'dev:PDU-A')).toBe('broken');
   });
 
-  it('passes through chained strips, and a ring of strips without a feed stays dark', () => {
+  it('passes through daisy-chained strips, but not through a loop that has no feed', () => {
     const setup = twoNodeRoom();
     const strip = { ...setup.devices[5], uplink: false } as (typeof setup.devices)[number];
     const inlet = { name: 'in', portKind: 'inlet', label: 'IN' } as const;
@@ -69,7 +69,7 @@ describe('power', () => {
 });
 
 describe('the power button', () => {
-  it('needs power, exists on servers and arrays only, and says so', () => {
+  it('is rejected unless the device is a server or array that has power', () => {
     const run = new Run(twoNodeRoom());
     const press = (device: string) => run.try({ type: 'pressPowerButton', device });
     expect(press('NODE1')).toMatchObject({ ok: false, reason: 'device.noPower' });
@@ -80,7 +80,7 @@ describe('the power button', () => {
     });
   });
 
-  it('toggles an array, which comes back by itself when its power returns', () => {
+  it('toggles an array, which restarts automatically when power returns', () => {
     const run = new Run(twoNodeRoom());
     run.do(power('ARRAY1/psu1', 'PDU-A/out2'));
     run.do({ type: 'pressPowerButton', device: 'ARRAY1' });

@@ -13,7 +13,10 @@ const cable = (cableKind: 'scsi' | 'power', from: PortId, to: PortId): Command =
 const id = (port: PortId, value: number): Command => ({ type: 'setScsiId', port, id: value });
 const end = (port: PortId, terminated: boolean): Command => ({ type: 'setTermination', port, terminated });
 
-/** Two servers with a SCSI controller each on the two sockets of an array, nothing set and nothing on. */
+/**
+ * Connects two servers' SCSI controllers to an array's two ports. All devices are off and have factory
+ * settings.
+ */
 function bus(): Run {
   const run = new Run(roomWithShelf());
   run.do({ type: 'placeDevice', model: 'storage-array-scsi', name: 'STORE', rack: 'A', unit: 20 });
@@ -37,7 +40,7 @@ const blind = (run: Run) =>
   (['node:S1', 'node:S2'] as const).map((node) => blindReason(run.world, node, 'disk:3'));
 
 describe('a parallel SCSI bus (T-15)', () => {
-  it('works with two ids and both ends terminated', () => {
+  it('works when the IDs are unique and both ends are terminated', () => {
     const run = bus();
     run.do(id('S2/scsi1', 6));
     run.do(end('STORE/a0', false));
@@ -45,7 +48,7 @@ describe('a parallel SCSI bus (T-15)', () => {
     expect(portLink(run.world, 'S1/scsi1')).toBe('up');
   });
 
-  it('shows nothing as it leaves the factory: the array in the middle ends it', () => {
+  it('shows no disks with factory settings, because the array terminates the middle of the bus', () => {
     const run = on(bus());
     expect(blind(run)).toEqual(['termination', 'termination']);
     expect(portLink(run.world, 'S1/scsi1')).toBe('down');
@@ -58,7 +61,7 @@ describe('a parallel SCSI bus (T-15)', () => {
     expect(scsiSetting(run.world, 'STORE/b0')).toBeNull();
   });
 
-  it('shows nothing with one id on two controllers, or on a controller and the array', () => {
+  it('shows no disks if a controller shares its ID with another controller or the array', () => {
     const same = bus();
     same.do(end('STORE/b0', false));
     expect(blind(on(same))).toEqual(['scsiId', 'scsiId']);
@@ -73,7 +76,7 @@ describe('a parallel SCSI bus (T-15)', () => {
     expect(blind(on(moved))).toEqual([null, null]);
   });
 
-  it('minds only what is on when it comes to ids, and every end when it comes to termination', () => {
+  it('ignores powered-off devices for ID conflicts, but not for termination', () => {
     const run = bus();
     run.do(end('STORE/a0', false));
     for (const device of ['STORE', 'S1']) run.do({ type: 'pressPowerButton', device });
@@ -82,14 +85,14 @@ describe('a parallel SCSI bus (T-15)', () => {
     expect(blind(run)[0]).toBe('termination');
   });
 
-  it('ends at the array while only one server is plugged in', () => {
+  it('is terminated by the array when only one server is connected', () => {
     const run = bus();
     run.do({ type: 'disconnectCable', port: 'STORE/b0' });
     on(run);
     expect(blind(run)).toEqual([null, 'noPath']);
   });
 
-  it('is set while the device is off, with an id that exists', () => {
+  it('accepts only valid IDs, and can be configured only while the device is off', () => {
     const run = bus();
     const reasonOf = (command: Command) => {
       const verdict = run.try(command);

@@ -14,7 +14,7 @@ function room(): Run {
 }
 
 describe('storage paths', () => {
-  it('show the disks by number to computers whose Windows runs', () => {
+  it('expose disks in numeric order, and only while Windows is running', () => {
     const run = room();
     expect(visibleDisks(run.world, 'node:NODE1').map((disk) => disk.number)).toEqual([1, 2]);
     run.do({ type: 'restartComputer', node: 'NODE1' });
@@ -23,7 +23,7 @@ describe('storage paths', () => {
     expect(visibleDisks(run.world, 'node:NODE1')).toEqual([]); // Windows is starting
   });
 
-  it('end at a pulled cable, a broken socket, a dead array and a broken disk', () => {
+  it('fail when a cable is unplugged or a port, array or disk fails', () => {
     const run = room();
     const has = (world = run.world) => hasStoragePath(world, 'node:NODE1', 'disk:1');
     expect(has(breakPort(run.world, 'NODE1/hba1'))).toBe(false);
@@ -36,7 +36,7 @@ describe('storage paths', () => {
     expect(hasStoragePath(run.world, 'node:NODE2', 'disk:1')).toBe(true);
   });
 
-  it('are counted by controller, so that a second one makes them redundant', () => {
+  it('are counted per controller, so a second controller provides redundancy', () => {
     const run = room();
     expect(storagePathCount(run.world, 'node:NODE1', 'disk:1')).toBe(1);
     run.do(fc('NODE1/hba2', 'ARRAY1/b1'));
@@ -45,7 +45,7 @@ describe('storage paths', () => {
     expect(hasStoragePath(run.world, 'node:NODE1', 'disk:1')).toBe(true);
   });
 
-  it('lead through a Fibre Channel switch', () => {
+  it('can pass through a Fibre Channel switch', () => {
     const setup = twoNodeRoom();
     const ports = ['1', '2'].map((name) => ({ name, portKind: 'fc', label: name }) as const);
     const base = setup.devices[0];
@@ -62,8 +62,8 @@ describe('storage paths', () => {
   });
 });
 
-describe('who has a disk mounted', () => {
-  it('is who was told to, as long as no cluster guards it (L-41, L-57)', () => {
+describe('an unclustered disk', () => {
+  it('is mounted by the server that accesses it (L-41, L-57)', () => {
     const run = room();
     expect(diskHolders(run.world, 'disk:1')).toEqual([]);
     prepareWindows(run);

@@ -18,7 +18,7 @@ const reasonOf = (run: Run, command: Command) => {
   return verdict.ok ? 'ok' : verdict.reason;
 };
 
-/** The two-node room with both adapters of NODE1 on the public switch, addressed. */
+/** Sets up two nodes, with both NODE1 adapters configured and connected to the public switch. */
 function room(): Run {
   const run = new Run(roomWithShelf());
   for (const command of wiring)
@@ -36,8 +36,8 @@ const own = (run: Run) => {
 const told = (run: Run) =>
   run.world.events.filter(({ type }) => /^(team|link)\./.test(type)).map(({ type }) => type);
 
-describe('a team of network adapters (W-36)', () => {
-  it('is one connection with what is set on the first', () => {
+describe('a network adapter team (W-36)', () => {
+  it("appears as one connection with the first adapter's settings", () => {
     const run = room();
     run.do(team('nic2', 'nic1'));
     expect(own(run)).toMatchObject([
@@ -51,7 +51,7 @@ describe('a team of network adapters (W-36)', () => {
     expect(own(run)[0]).not.toHaveProperty('team');
   });
 
-  it('takes the WINS servers of the first along, and gives them back to it', () => {
+  it("inherits the first adapter's WINS servers and returns them when it is dissolved", () => {
     const run = room();
     const wins = ['10.1.0.10', '10.1.0.12'];
     const public1 = { name: 'Public', address: '10.1.0.11', mask: '255.255.0.0', gateway: '10.1.0.1' };
@@ -63,7 +63,7 @@ describe('a team of network adapters (W-36)', () => {
     expect(own(run).map((nic) => nic.wins)).toEqual([wins, undefined]);
   });
 
-  it('works as long as one of its ports has a link, and Windows notices no less', () => {
+  it('stays connected, with no Windows disconnection event, while any port has a link', () => {
     const run = room();
     run.do(team('nic1', 'nic2'));
     const lost = () => windowsEvents(run.world, 'NODE1').filter(({ eventId }) => eventId === 4202).length;
@@ -83,7 +83,7 @@ describe('a team of network adapters (W-36)', () => {
     expect(told(run)).toContain('team.linkUp');
   });
 
-  it('tells once that its server went away', () => {
+  it('emits a single link event when its server loses power', () => {
     const run = room();
     run.do(team('nic1', 'nic2'));
     const { length } = run.world.events;
@@ -94,7 +94,7 @@ describe('a team of network adapters (W-36)', () => {
     expect(lost.map(({ type }) => type)).toEqual(['link.down']);
   });
 
-  it('is refused for one adapter, one twice, one of a team and one that is not there', () => {
+  it('rejects a single, duplicate, already teamed or unknown adapter', () => {
     const run = room();
     expect(reasonOf(run, team('nic1'))).toBe('team.tooFew');
     expect(reasonOf(run, team('nic1', 'nic1'))).toBe('team.tooFew');
@@ -105,7 +105,7 @@ describe('a team of network adapters (W-36)', () => {
     expect(reasonOf(run, team('nic2', 'nic1'))).toBe('team.alreadyTeamed');
   });
 
-  it('is apart again when Windows is installed anew', () => {
+  it('is dissolved when Windows is reinstalled', () => {
     const run = room();
     run.do(team('nic1', 'nic2'));
     const target = { kind: 'node', node: 'NODE1' } as const;
@@ -120,7 +120,7 @@ describe('a team of network adapters (W-36)', () => {
     expect(own(run).every((nic) => nic.team === undefined)).toBe(true);
   });
 
-  it('loses the adapter whose card is taken out', () => {
+  it('drops an adapter when its card is removed', () => {
     const run = new Run(roomWithShelf());
     run.do({ type: 'placeDevice', model: 'server-2u-pci', name: 'NEW', rack: 'A', unit: 26 });
     run.do({ type: 'fitCard', device: 'NEW', slot: 1, card: 'network' });

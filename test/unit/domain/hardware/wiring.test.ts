@@ -14,7 +14,7 @@ describe('plugFits', () => {
     ['NODE1/hba1', 'ARRAY1/a0', 'fc'],
     ['NODE1/psu1', 'PDU-A/out2', 'power'],
     ['PDU-A/out2', 'NODE1/psu1', 'power'],
-  ] as const)('takes %s to %s with a %s cable', (from, to, kind) => {
+  ] as const)('accepts %s to %s with a %s cable', (from, to, kind) => {
     expect(fits(from, to, kind)).toEqual({ ok: true, warnings: [] });
   });
 
@@ -29,15 +29,15 @@ describe('plugFits', () => {
     ['DC1/nic1', 'LAN-SW1/2', 'lan', 'port.occupied'],
     ['NODE9/nic1', 'LAN-SW1/2', 'lan', 'port.unknown'],
     ['NODE1/nic1', 'LAN-SW1/99', 'lan', 'port.unknown'],
-  ] as const)('refuses %s to %s with a %s cable: %s', (from, to, kind, reason) => {
+  ] as const)('rejects %s to %s with a %s cable (%s)', (from, to, kind, reason) => {
     expect(fits(from, to, kind)).toMatchObject({ ok: false, reason });
   });
 });
 
-describe('the cable that the hand takes', () => {
+describe('automatic cable selection', () => {
   const { world } = new Run(twoNodeRoom());
 
-  it('is a crossover between two adapters, a patch cable to a switch, and what fits elsewhere', () => {
+  it('picks a crossover cable between adapters, a patch cable for a switch, and the matching type otherwise', () => {
     expect(cableFor(world, 'NODE1/nic2', 'NODE2/nic2')).toBe('crossover');
     expect(cableFor(world, 'NODE1/nic1', 'DC1/nic2')).toBe('crossover');
     expect(cableFor(world, 'NODE1/nic1', 'LAN-SW1/2')).toBe('lan');
@@ -45,13 +45,13 @@ describe('the cable that the hand takes', () => {
     expect(cableFor(world, 'NODE1/psu1', 'UPS-A/out3')).toBe('power');
   });
 
-  it('is one for the first port where none fits both, so that the engine can say why', () => {
+  it('matches the first port if no cable fits both, so that the engine can explain the rejection', () => {
     expect(cableFor(world, 'NODE1/psu1', 'NODE2/psu1')).toBe('power');
     expect(cableFor(world, 'NODE1/hba1', 'NODE2/nic1')).toBe('fc');
     expect(plugFits(world, 'NODE1/hba1', 'NODE2/nic1', 'fc')).toMatchObject({ reason: 'plug.doesNotFit' });
   });
 
-  it('is one of those whose plugs go into the socket', () => {
+  it('lists the cable types that fit a port', () => {
     expect(cablesInto('rj45')).toEqual(['lan', 'crossover']);
     expect(cablesInto('outlet')).toEqual(['power']);
   });
@@ -59,7 +59,7 @@ describe('the cable that the hand takes', () => {
   const open = (from: PortId, cable: CableKind | 'auto', lifted?: string) =>
     plugTargets(world, from, cable, lifted).flatMap(({ port, verdict }) => (verdict.ok ? [port] : []));
 
-  it('offers exactly the ports that it may go into', () => {
+  it('offers only valid destination ports', () => {
     const offered = open('NODE1/psu1', 'auto');
     expect(offered).toContain('PDU-A/out2');
     expect(offered).not.toContain('PDU-A/out1'); // occupied by the switch
@@ -71,8 +71,8 @@ describe('the cable that the hand takes', () => {
   });
 });
 
-describe('the plug in the hand', () => {
-  it('may go back to where it was, and nothing else changes', () => {
+describe('a cable end that is being moved', () => {
+  it('can return to its original port, and checking this does not change the world', () => {
     const run = new Run(twoNodeRoom());
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/2' });
     const answer = (lifted?: string) =>
@@ -84,8 +84,8 @@ describe('the plug in the hand', () => {
   });
 });
 
-describe('the cable commands', () => {
-  it('plug in, refuse a second plug, and pull from either end', () => {
+describe('cable commands', () => {
+  it('connect a cable, reject an occupied port and disconnect from either end', () => {
     const run = new Run(twoNodeRoom());
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/2' });
     expect(

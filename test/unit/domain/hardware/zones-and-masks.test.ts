@@ -11,7 +11,7 @@ const zones = (...all: (readonly string[])[]): Command => ({
   zones: all.map((ports, index) => ({ name: `Zone ${index}`, ports: [...ports] })),
 });
 
-/** Both nodes, the array of the room and a second one on one switch: sockets 1 and 2, 3 and 4. */
+/** Connects both nodes (ports 1 and 2) and two arrays (ports 3 and 4) to one Fibre Channel switch. */
 function fabric(): Run {
   const run = new Run(roomWithShelf());
   for (const command of wiring)
@@ -30,7 +30,7 @@ function fabric(): Run {
   return run;
 }
 
-/** What each node says of disk 1, which is in ARRAY1, and of disk 3, which is in STORE. */
+/** Returns whether each node can see disk 1 (in ARRAY1) and disk 3 (in STORE), or why it cannot. */
 const sight = (run: Run) =>
   (['node:NODE1', 'node:NODE2'] as const).map((node: NodeId) =>
     (['disk:1', 'disk:3'] as const).map((disk) => blindReason(run.world, node, disk) ?? 'seen').join(' '),
@@ -40,12 +40,12 @@ const reasonOf = (run: Run, command: Command) => {
   return verdict.ok ? 'ok' : verdict.reason;
 };
 
-describe('zones of a Fibre Channel switch (T-17)', () => {
-  it('are none at first: everybody reaches everything', () => {
+describe('Fibre Channel zoning (T-17)', () => {
+  it('is off by default, so every node sees every disk', () => {
     expect(sight(fabric())).toEqual(['seen seen', 'seen seen']);
   });
 
-  it('let those pass that share one, and do not pass on what others share', () => {
+  it('connects ports that share a zone and is not transitive', () => {
     const run = fabric();
     run.do(zones(['1', '3'], ['1', '4'], ['2', '4']));
     expect(sight(run)).toEqual(['seen seen', 'zoned seen']);
@@ -55,7 +55,7 @@ describe('zones of a Fibre Channel switch (T-17)', () => {
     expect(sight(run)).toEqual(['seen seen', 'seen seen']);
   });
 
-  it('are refused on other devices, with names twice and ports that are not there', () => {
+  it('rejects unsupported devices, duplicate zone names and unknown ports', () => {
     const run = fabric();
     const twice: Command = {
       type: 'setZones',
@@ -74,10 +74,10 @@ describe('zones of a Fibre Channel switch (T-17)', () => {
   });
 });
 
-describe('masks of an array (T-17)', () => {
+describe('LUN masking (T-17)', () => {
   const mask = (disk: number, nodes: string[] | null): Command => ({ type: 'setLunMask', disk, nodes });
 
-  it('show a disk to those whom they name, and to all again', () => {
+  it('presents a disk only to the listed nodes until the mask is removed', () => {
     const run = fabric();
     run.do(mask(1, ['NODE2']));
     expect(sight(run)).toEqual(['masked seen', 'seen seen']);
@@ -88,7 +88,7 @@ describe('masks of an array (T-17)', () => {
     expect(run.world.entities.disk['disk:1']).not.toHaveProperty('presentedTo');
   });
 
-  it('are refused for disks and servers that are not there, and on a SCSI array', () => {
+  it('rejects unknown disks, unknown servers and SCSI arrays', () => {
     const run = fabric();
     expect(reasonOf(run, mask(9, null))).toBe('disk.unknown');
     expect(reasonOf(run, mask(1, ['NODE9']))).toBe('node.unknown');
@@ -99,8 +99,8 @@ describe('masks of an array (T-17)', () => {
   });
 });
 
-describe('a loop (T-16)', () => {
-  it('is what is plugged straight into an array, switched on or not', () => {
+describe('an arbitrated loop (T-16)', () => {
+  it('consists of the servers that are connected directly to an array', () => {
     const run = fabric();
     expect(serversOnLoop(run.world, 'dev:ARRAY1')).toEqual([]);
     run.do(fc('NODE1/hba2', 'ARRAY1/a1'));

@@ -22,7 +22,7 @@ const told = (session: Session) =>
     );
 
 describe('a technician', () => {
-  it('mends what he was called for, once he has come', () => {
+  it('repairs the reported fault on arrival', () => {
     const session = begin();
     session.submit({ type: 'injectFault', fault: 'duplicateAddress', target: address }, 'instructor');
     session.submit({ type: 'offlineGroup', group: 'EVS1' });
@@ -38,7 +38,7 @@ describe('a technician', () => {
     expect(usersWithoutMail(session.frame().world)).toBe(0);
   });
 
-  it('ends the wait for the trainee when he is called, and is told of in words', () => {
+  it('counts as repair time from the moment of the call, which has a readable description', () => {
     const session = begin();
     const full = { fault: 'logDriveFull', target: { kind: 'evs', evs: 'EVS1' } } as const;
     session.submit({ type: 'injectFault', ...full }, 'instructor');
@@ -53,7 +53,7 @@ describe('a technician', () => {
     expect(describeCommand({ type: 'callTechnician', ...full }, english)).toMatch(/log drive.* → EVS1$/);
   });
 
-  it('finds nothing where nothing is broken, and cannot be elsewhere meanwhile', () => {
+  it('finds nothing after a false alarm and cannot take another call in the meantime', () => {
     const session = begin();
     session.submit(call('Cluster IP Address'));
     expect(session.submit(call())).toMatchObject({ reason: 'technician.busy' });
@@ -62,14 +62,14 @@ describe('a technician', () => {
     expect(session.submit(call()).ok).toBe(true);
   });
 
-  it('does not come for what one mends oneself', () => {
+  it('cannot be called for a fault that the trainee can fix', () => {
     const port = { kind: 'port', port: 'NODE1/nic1' } as const;
     expect(begin().submit({ type: 'callTechnician', fault: 'cable', target: port })).toMatchObject({
       reason: 'fault.mendedByHand',
     });
   });
 
-  it('can be called for whatever could be broken, so that the list gives nothing away', () => {
+  it('can be called for any possible fault, so the list does not reveal the actual one', () => {
     const session = begin();
     const before = technicianCalls(session.frame().world);
     session.submit({ type: 'injectFault', fault: 'duplicateAddress', target: address }, 'instructor');

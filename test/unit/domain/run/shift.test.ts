@@ -5,13 +5,13 @@ import { levelCalled } from '../../../levels/support.ts';
 const level = levelCalled('36-fifteen-minutes');
 
 describe('a shift', () => {
-  it('is over at its last minute and won when everybody has mail then', () => {
+  it('is won if all users can access their mailboxes when time runs out', () => {
     const session = createSession({ level, seed: 3 });
     runScript(session, session.level.reference, level.setup.deadlineMs + 1);
     expect(session.report()).toMatchObject({ outcome: 'won', endedAtMs: 15 * 60_000 });
   });
 
-  it('is lost when somebody has none', () => {
+  it('is lost if any user is still affected when time runs out', () => {
     const session = createSession({ level, seed: 3 });
     runScript(
       session,
@@ -21,7 +21,7 @@ describe('a shift', () => {
     expect(session.report()).toMatchObject({ outcome: 'lost', endedAtMs: 15 * 60_000 });
   });
 
-  it('has a solution that mends what has struck, some time after it has', () => {
+  it('has a reference solution that repairs a fault after a reaction delay', () => {
     const session = createSession({ level, seed: 3 });
     runScript(session, session.level.reference, level.setup.deadlineMs + 1);
     const struck =

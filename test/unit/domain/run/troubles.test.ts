@@ -12,7 +12,7 @@ import { minutes, ms, seconds } from '#kernel';
 import { createSession, openSave, type Session } from '#session';
 import { levelCalled } from '../../../levels/support.ts';
 
-/** A healthy cluster of two in which only this happens. */
+/** Creates a healthy two-node cluster with only the given faults and colleague actions. */
 function roomWith(troubles: Partial<WorldSetup>): Session {
   const { twists: _, ...level } = levelCalled('40-comes-and-goes');
   return createSession({ level: { ...level, setup: { ...level.setup, ...troubles } }, seed: 1 });
@@ -33,8 +33,8 @@ const brokenAt = (session: Session, instants: readonly number[]) =>
     return session.frame().world.entities.port[target.port]?.broken;
   });
 
-describe('a fault that comes and goes (K-51, W-21)', () => {
-  it('is bad first and keeps its turns to the millisecond', () => {
+describe('an intermittent fault (K-51, W-21)', () => {
+  it('starts in the failed phase and alternates exactly on schedule', () => {
     expect(brokenAt(roomWith(flaps(turns)), [9_999, 10_000, 59_999, 60_000, 70_000])).toEqual([
       true,
       false,
@@ -44,20 +44,20 @@ describe('a fault that comes and goes (K-51, W-21)', () => {
     ]);
   });
 
-  it('is not mended by a good turn', () => {
+  it('does not count as repaired during a healthy phase', () => {
     const session = roomWith(flaps(turns));
     session.advanceTo(seconds(150));
     expect(told(session, 'objective.met')).toEqual([]);
     expect(unhealedFaults(session.frame().world)).toHaveLength(1);
   });
 
-  it('passes by itself after its last turn', () => {
+  it('clears automatically after its last cycle', () => {
     const session = roomWith(flaps({ ...turns, times: 2 }));
     expect(brokenAt(session, [65_000, 125_000])).toEqual([true, false]);
     expect(told(session, 'fault.passed').map(({ at }) => at)).toEqual([70_000]);
   });
 
-  it.each([5, 30])('is mended for good by a technician who is done %i s into its minute', (second) => {
+  it.each([5, 30])('is repaired permanently by a technician who finishes %i s into a cycle', (second) => {
     const session = roomWith(flaps(turns));
     session.advanceTo(seconds(second));
     session.submit({ type: 'callTechnician', fault: 'nic', target });
@@ -70,7 +70,7 @@ describe('a colleague (O-59)', () => {
   const does = (command: Command, when: ColleagueDeed['when'] = null) =>
     roomWith({ colleagues: [{ id: 'fault:tom', command, when, delayMs: [minutes(1), minutes(1)] }] });
 
-  it('takes the mail away without the trainee being blamed for the deed', () => {
+  it('can cause an outage that is not attributed to the trainee', () => {
     const session = does({ type: 'offlineGroup', group: 'EVS1' });
     session.advanceTo(minutes(5));
     const { causes } = session.report();
@@ -79,7 +79,7 @@ describe('a colleague (O-59)', () => {
     expect(session.log()).toEqual([]);
   });
 
-  it('waits for his condition, and acts once', () => {
+  it('acts once, when the trigger condition is met', () => {
     const session = does(
       { type: 'pauseNode', node: 'NODE1' },
       { kind: 'groupOnline', group: 'EVS1', on: ['NODE2'] },
@@ -94,13 +94,13 @@ describe('a colleague (O-59)', () => {
     expect(told(session, 'colleague.acted')).toHaveLength(1);
   });
 
-  it('does nothing that is refused', () => {
+  it('does nothing if the command is rejected', () => {
     const session = does({ type: 'offlineGroup', group: 'No such group' });
     session.advanceTo(minutes(5));
     expect(told(session, 'colleague.acted')).toEqual([]);
   });
 
-  it('acts in a run that was saved before and opened again', () => {
+  it('still acts after the run is saved and reopened', () => {
     const level = levelCalled('37-half-an-hour');
     const session = createSession({ level, seed: 1 });
     session.advanceTo(seconds(45));
@@ -119,7 +119,7 @@ describe('monitoring', () => {
     [{ type: 'disconnectCable', port: 'ARRAY1/psu2' }, ['power'], ['power']],
     [{ type: 'setResourceProperties', resource: 'Disk S:', possibleOwners: ['NODE1'] }, ['node'], []],
     [{ type: 'setNetworkProperties', network: 'Public', role: 'client' }, ['network'], []],
-  ])('after %o knows %o in full and %o by its alarms', (command, full, alarms) => {
+  ])('after %o, reports %o with full monitoring and %o with alerts only', (command, full, alarms) => {
     const session = roomWith({});
     session.submit(command);
     session.advanceTo(minutes(1));

@@ -16,7 +16,9 @@ import { levelCalled } from '../../../levels/support.ts';
 const attendant = 'EVS1 System Attendant';
 const instance = (name: string) => `${name} - (EVS1)`;
 
-/** The level of the four ways in, all of them open: 120 Outlook, 90 cached, 60 OWA, 30 POP3. */
+/**
+ * Starts level 19 with all four client types working: 120 Outlook, 90 cached mode, 60 OWA and 30 POP3 users.
+ */
 function open(): Session {
   const level = levelCalled('19-four-ways-in');
   const session = createSession({ level, seed: 3 });
@@ -27,7 +29,7 @@ function open(): Session {
 function now(session: Session) {
   const { world } = session.frame();
   const [evs] = servingEvss(world);
-  if (evs === undefined) throw new Error('nobody is served');
+  if (evs === undefined) throw new Error('No virtual server is in service.');
   return {
     without: Object.fromEntries(clientService(world, evs.id).map(({ client, without }) => [client, without])),
     counted: usersCounted(world, evs.id),
@@ -36,7 +38,7 @@ function now(session: Session) {
   };
 }
 
-/** Does something and lets it come to rest. */
+/** Submits a command, waits one minute and returns the user impact. */
 function step(session: Session, command: Command) {
   expect(session.submit(command)).toMatchObject({ ok: true });
   session.advanceTo(ms(session.frame().world.now + minutes(1)));
@@ -45,12 +47,12 @@ function step(session: Session, command: Command) {
 
 const nobody = { outlook: 0, outlookCached: 0, owa: 0, pop3: 0 };
 
-describe('users by their way to the mail', () => {
-  test('all are served when every instance is online', () => {
+describe('user impact by client type', () => {
+  test('no users are affected when every protocol instance is online', () => {
     expect(now(open())).toEqual({ without: nobody, counted: 0, people: 0, waits: false });
   });
 
-  test('a protocol that is away concerns those who use it, and no one else (E-16 to E-19, E-44)', () => {
+  test('an offline protocol affects only the clients that use it (E-16 to E-19, E-44)', () => {
     const session = open();
     const http = instance('Exchange HTTP Virtual Server Instance');
     expect(step(session, { type: 'offlineResource', resource: http })).toEqual({
@@ -65,7 +67,7 @@ describe('users by their way to the mail', () => {
     });
   });
 
-  test('without SMTP all work and mail from outside waits: a tenth of everybody', () => {
+  test('an SMTP outage only delays inbound mail and counts as 10% of users', () => {
     const session = open();
     const smtp = instance('SMTP Virtual Server Instance');
     const known = session.frame().world.events.length;
@@ -85,13 +87,13 @@ describe('users by their way to the mail', () => {
     expect(news().filter((type) => /^(mail|users)/.test(type))).toEqual(['mail.waits', 'mail.flows']);
   });
 
-  test('without the server all are cut off, and who works on a copy counts a quarter (F-52)', () => {
+  test('a server outage affects all users, with cached mode users weighted at 25% (F-52)', () => {
     const session = open();
     const from = session.frame().world.now;
     const lost = lostUserMs(session.frame().world);
     expect(step(session, { type: 'offlineResource', resource: attendant })).toEqual({
       without: { outlook: 120, outlookCached: 90, owa: 60, pop3: 30 },
-      // 120 + a quarter of 90 + 60 + 30, whole users.
+      // 120 + 90 / 4 + 60 + 30, rounded to whole users.
       counted: 233,
       people: 300,
       waits: true,
@@ -105,7 +107,7 @@ describe('users by their way to the mail', () => {
     expect(world.now - from).toBe(minutes(1));
   });
 
-  test('the report puts down exactly what counts', () => {
+  test('the causes in the report add up to the total downtime', () => {
     const session = open();
     step(session, { type: 'offlineResource', resource: instance('SMTP Virtual Server Instance') });
     step(session, { type: 'offlineResource', resource: attendant });
@@ -115,7 +117,7 @@ describe('users by their way to the mail', () => {
   });
 });
 
-test('users are whole people, and the largest share takes the rest', () => {
+test('splits users into whole numbers and assigns the remainder to the largest share', () => {
   expect(usersByClient({ outlook: 1, owa: 2 }, 100)).toEqual([
     ['outlook', 33],
     ['owa', 67],

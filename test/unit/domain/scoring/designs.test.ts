@@ -26,7 +26,7 @@ function give(session: Session, ...commands: readonly Command[]): void {
 
 const risks = (session: Session): readonly string[] => riskReasons(worldOf(session));
 
-describe('what is at risk in a majority node set (T-3, Q-31)', () => {
+describe('risks in a majority node set (T-3, Q-31)', () => {
   const toMajority: readonly Command[] = [
     {
       type: 'createResource',
@@ -43,26 +43,26 @@ describe('what is at risk in a majority node set (T-3, Q-31)', () => {
     { type: 'setQuorum', resource: 'MNS' },
   ];
 
-  test('the quorum is safe while one vote more than the majority is there', () => {
+  test('the quorum is not at risk while there is one more vote than a majority requires', () => {
     const session = play('13-majority-over-two-sites');
     give(session, ...toMajority);
     expect(risks(session)).toEqual(['network']);
     give(session, { type: 'stopClusterService', node: 'NODE1' });
-    // A node that is booted still shows its share.
+    // A node's share remains available as long as Windows is running.
     expect(risks(session)).not.toContain('quorum');
     give(session, { type: 'holdPowerButton', device: 'NODE1' });
     expect(risks(session)).toContain('quorum');
   });
 });
 
-describe('what is at risk in failover pairs (T-4)', () => {
+describe('risks in failover pairs (T-4)', () => {
   const owners = (resource: string, ...possibleOwners: readonly string[]): Command => ({
     type: 'setResourceProperties',
     resource,
     possibleOwners: [...possibleOwners],
   });
 
-  test('a node counts for the paths to a disk only where it may own it', () => {
+  test('a node needs paths to a disk only if it is a possible owner', () => {
     const session = play('16-pairs');
     expect(risks(session)).toEqual(['path']);
     give(session, owners('Disk S:', 'NODE1', 'NODE2'));
@@ -74,13 +74,13 @@ describe('what is at risk in failover pairs (T-4)', () => {
   });
 });
 
-describe('what is at risk with two at work (T-9)', () => {
-  test('a node that would hold more than four storage groups is no spare node (L-5)', () => {
+describe('risks in an active/active cluster (T-9)', () => {
+  test('a node provides no redundancy if it would have to host more than four storage groups (L-5)', () => {
     const session = play('17-two-at-work');
     expect(risks(session)).toEqual(['node']);
     const fewer = structuredClone(worldOf(session)) as World;
     const evs = fewer.entities.evs['evs:EVS2'];
-    if (evs === undefined) throw new Error('the level has two virtual servers');
+    if (evs === undefined) throw new Error('Expected the level to contain EVS2.');
     const four = {
       ...fewer.entities.evs,
       'evs:EVS2': { ...evs, storageGroups: evs.storageGroups.slice(0, 1) },
@@ -88,7 +88,7 @@ describe('what is at risk with two at work (T-9)', () => {
     expect(riskReasons({ ...fewer, entities: { ...fewer.entities, evs: four } })).toEqual([]);
   });
 
-  test('a failure is not survived while a storage group has no room (L-6)', () => {
+  test('a failure does not count as survived while a storage group cannot be mounted (L-6)', () => {
     const session = play('17-two-at-work');
     give(session, { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } });
     const survived = (): boolean => holds(worldOf(session), { kind: 'faultSurvived', fault: 'first-node' });
@@ -99,11 +99,11 @@ describe('what is at risk with two at work (T-9)', () => {
   });
 });
 
-describe('a need for a group on certain nodes', () => {
+describe('the groupOnline condition', () => {
   const isOn = (session: Session, group: string, on?: readonly string[]): boolean =>
     holds(worldOf(session), { kind: 'groupOnline', group, on });
 
-  test('looks at where the group is and whether all of it is online', () => {
+  test('requires the group to be fully online on one of the listed nodes', () => {
     const session = play('15-in-a-ring');
     expect(isOn(session, 'STOCK')).toBe(true);
     expect(isOn(session, 'STOCK', ['NODE1', 'NODE2'])).toBe(true);
@@ -120,17 +120,17 @@ describe('a need for a group on certain nodes', () => {
   });
 });
 
-describe('a need for several groups', () => {
+describe('the groupsOnline condition', () => {
   const groups = ['EVS1', 'EVS2', 'STOCK', 'ORDERS', 'TILLS', 'PAYROLL'];
   const holdsFor = (session: Session, atMost?: number, of: readonly string[] = groups): boolean =>
     holds(worldOf(session), { kind: 'groupsOnline', groups: of, atMost });
 
-  test('counts those of them that one node carries', () => {
+  test('limits how many of the listed groups one node may host', () => {
     const session = play('21-nobody-takes-everything');
     expect(holdsFor(session, 2)).toBe(false);
     expect(holdsFor(session, 3)).toBe(true);
     expect(holdsFor(session)).toBe(true);
-    // EVS1 and STOCK are together on NODE1, whatever else is there.
+    // NODE1 hosts both EVS1 and STOCK. Unlisted groups are not counted.
     expect(holdsFor(session, 1, ['EVS1', 'STOCK'])).toBe(false);
     expect(holdsFor(session, 1, ['EVS1', 'PAYROLL'])).toBe(true);
     give(session, { type: 'moveGroup', group: 'STOCK', to: 'NODE4' });
@@ -138,7 +138,7 @@ describe('a need for several groups', () => {
     expect(holdsFor(session, 1, ['STOCK', 'PAYROLL'])).toBe(false);
   });
 
-  test('holds only while all of them are there and online', () => {
+  test('requires every listed group to exist and be online', () => {
     const session = play('21-nobody-takes-everything');
     expect(holdsFor(session, 8, [...groups, 'NOTHING'])).toBe(false);
     give(session, { type: 'offlineResource', resource: 'TILLS Service' });
@@ -148,14 +148,14 @@ describe('a need for several groups', () => {
   });
 });
 
-describe('a fault for the owner of a group', () => {
+describe("a fault that targets a group's owner", () => {
   const power = (group: string): Command => ({
     type: 'injectFault',
     fault: 'power',
     target: { kind: 'ownerOfGroup', group },
   });
 
-  test('hits the node that owns it at that instant', () => {
+  test('affects the node that owns the group at that time', () => {
     const session = play('15-in-a-ring');
     give(session, { type: 'moveGroup', group: 'STOCK', to: 'NODE4' }, power('STOCK'));
     expect(holds(worldOf(session), { kind: 'clusterFormed', nodes: 4 })).toBe(false);

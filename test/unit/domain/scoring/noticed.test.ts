@@ -10,7 +10,7 @@ const died = (at: number, node: string) => event(at, 'computer.died', { node });
 const regroup = (at: number) => event(at, 'regroup.stage', { stage: 'activate' });
 const removed = (at: number, node: string) => event(at, 'node.removed', { node, on: 'NODE2' });
 
-test('the instant at which a failure is noticed and the end of the loss before it are one', () => {
+test("a failure's detection time matches the end of the detection phase in the report", () => {
   const level = levelOne();
   const session = createSession({ level, seed: 7 });
   runScript(session, level.reference, level.horizonMs);
@@ -19,7 +19,7 @@ test('the instant at which a failure is noticed and the end of the loss before i
   expect(others).toEqual([]);
   expect([failure?.failedAt, failure?.noticedAt]).toEqual([detection?.fromMs, detection?.toMs]);
   expect((failure?.noticedAt ?? 0) - (failure?.failedAt ?? 0)).toBe(7200);
-  // What the cluster did from then on is one line, however many stretches the account has.
+  // The report merges the remaining ledger entries into a single failover phase.
   expect([detection?.kind, failover?.kind]).toEqual(['detection', 'failover']);
   expect(rest).toEqual([]);
   expect(session.report().causes.reduce((sum, { userMs }) => sum + userMs, 0)).toBe(
@@ -27,13 +27,13 @@ test('the instant at which a failure is noticed and the end of the loss before i
   );
 });
 
-test('a failure is noticed when the regroup begins, not when the node is out (W-6)', () => {
+test('a failure is detected when the regroup begins, not when the node is removed (W-6)', () => {
   expect(noticedFailures([died(1000, 'NODE1'), regroup(8200), removed(18_200, 'NODE1')])).toEqual([
     { node: 'NODE1', failedAt: 1000, noticedAt: 8200 },
   ]);
 });
 
-test('who fails during a regroup is found out by that one', () => {
+test('a node failure during a regroup is detected by the same regroup', () => {
   const events = [died(0, 'NODE1'), regroup(7200), died(7500, 'NODE3'), removed(9000, 'NODE3')];
   expect(noticedFailures([...events, removed(9000, 'NODE1')])).toEqual([
     { node: 'NODE3', failedAt: 7500, noticedAt: 9000 },
@@ -41,7 +41,7 @@ test('who fails during a regroup is found out by that one', () => {
   ]);
 });
 
-test('who was no member, or was back before anybody missed it, was not noticed', () => {
+test('ignores a failed computer that is not a member or that restarts before it is detected', () => {
   expect(noticedFailures([died(0, 'NODE1'), regroup(7200), removed(9000, 'NODE2')])).toEqual([]);
   const back = event(5000, 'computer.started', { node: 'NODE1', unexpectedShutdown: true });
   expect(noticedFailures([died(0, 'NODE1'), back, removed(9000, 'NODE1')])).toEqual([]);

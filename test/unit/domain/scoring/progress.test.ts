@@ -4,7 +4,7 @@ import { minutes, ms } from '#kernel';
 import { createDirector, createSession, runScript, type Session } from '#session';
 import { levelCalled } from '../../../levels/support.ts';
 
-/** A session after the first steps of the level's solution. */
+/** Returns a session that has played the first `steps` steps of the reference solution. */
 function played(levelId: string, steps = 0): Session {
   const level = levelCalled(levelId);
   const session = createSession({ level, seed: 1 });
@@ -32,8 +32,8 @@ const powerCable = (from: `${string}/${string}`, to: `${string}/${string}`): Com
   to,
 });
 
-describe('progress on the way to a cluster', () => {
-  test('two plugs in one strip are one feed', () => {
+describe('cluster setup progress', () => {
+  test('two power cables on the same strip count as one feed', () => {
     const session = played('01-first-cluster');
     const need: Need = { kind: 'cabled', cables: 'power', each: 2, devices: 3 };
     give(session, powerCable('NODE1/psu1', 'PDU-A/out2'), powerCable('NODE1/psu2', 'PDU-A/out3'));
@@ -52,8 +52,8 @@ describe('progress on the way to a cluster', () => {
   });
 });
 
-describe('progress of what a level asks for', () => {
-  test('says which nodes are up, and loses one that goes', () => {
+describe('objective progress', () => {
+  test('lists the nodes that are up and drops a node that stops', () => {
     const session = played('02-two-of-everything');
     const need: Need = { kind: 'clusterFormed', nodes: 2 };
     expect(there(session, need)).toEqual(['NODE1', 'NODE2']);
@@ -61,7 +61,7 @@ describe('progress of what a level asks for', () => {
     expect([counted(session, need), there(session, need)]).toEqual(['1 of 2', ['NODE1']]);
   });
 
-  test('a group that is whole on the wrong node is not there yet', () => {
+  test('is incomplete while a group is online on the wrong node', () => {
     const session = played('15-in-a-ring');
     const need = (on: string): Need => ({ kind: 'groupOnline', group: 'STOCK', on: [on] });
     const { done, wanted } = progress(session, need('NODE2'));
@@ -69,7 +69,7 @@ describe('progress of what a level asks for', () => {
     expect(progress(session, need('NODE3')).done).toBe(wanted - 1);
   });
 
-  test('a failure that has not struck is awaited', () => {
+  test('shows a fault as pending until it occurs', () => {
     const session = played('03-one-road-too-few');
     const need: Need = { kind: 'faultSurvived', fault: 'heartbeat-cable' };
     expect(progress(session, need)).toMatchObject({ isAwaited: true, done: 0 });
@@ -78,13 +78,13 @@ describe('progress of what a level asks for', () => {
   });
 });
 
-describe('progress of mending', () => {
+describe('repair progress', () => {
   const mended = (session: Session): string => {
     const { done, wanted } = createDirector(session).current()?.progress ?? {};
     return `${done} of ${wanted}`;
   };
 
-  test("counts each of somebody else's six mistakes, whatever was done before the clock went on", () => {
+  test('counts all six inherited weaknesses, including those fixed before time advances', () => {
     const session = played('06-somebody-elses-cluster');
     expect(mended(session)).toBe('0 of 6');
     session.submit({ type: 'resumeNode', node: 'NODE2' });

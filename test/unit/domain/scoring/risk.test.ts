@@ -12,7 +12,7 @@ const fc = (from: `${string}/${string}`, to: `${string}/${string}`): CommandOf<'
   to,
 });
 
-/** The built room with a second path from each node to the array: nothing that could be doubled stands alone. */
+/** Adds a second storage path to each node, which removes the last avoidable single point of failure. */
 function redundant(): Run {
   const run = builtRun();
   run.do(fc('NODE1/hba2', 'ARRAY1/b1'));
@@ -20,7 +20,7 @@ function redundant(): Run {
   return run;
 }
 
-/** The objective and the display are one rule, so they have to agree in every world. */
+/** Returns the current risks and asserts that the redundancy objective and the ledger agree with them. */
 function risks(world: World): readonly string[] {
   const found = riskReasons(world);
   expect(holds(world, { kind: 'redundancyRestored' })).toBe(found.length === 0);
@@ -28,48 +28,48 @@ function risks(world: World): readonly string[] {
   return found;
 }
 
-describe('what is at risk', () => {
-  test('is nothing when everything is there twice', () => {
+describe('risk tracking', () => {
+  test('reports no risk when everything is redundant', () => {
     expect(risks(redundant().world)).toEqual([]);
   });
 
   test.each<[string, Command, readonly string[]]>([
-    ['one of two supplies', { type: 'disconnectCable', port: 'NODE2/psu1' }, ['power']],
-    ['a supply of the array', { type: 'disconnectCable', port: 'ARRAY1/psu2' }, ['power']],
-    ['one of two paths', { type: 'disconnectCable', port: 'NODE1/hba2' }, ['path']],
+    ['a node power supply', { type: 'disconnectCable', port: 'NODE2/psu1' }, ['power']],
+    ['an array power supply', { type: 'disconnectCable', port: 'ARRAY1/psu2' }, ['power']],
+    ['one of two storage paths', { type: 'disconnectCable', port: 'NODE1/hba2' }, ['path']],
     ['the private network', { type: 'disconnectCable', port: 'NODE1/nic2' }, ['network']],
     [
-      'a second network for heartbeats',
+      'the second heartbeat network',
       { type: 'setNetworkProperties', network: 'Public', role: 'client' },
       ['network'],
     ],
-    ['a node that may own groups', { type: 'pauseNode', node: 'NODE2' }, ['node']],
+    ['the standby node', { type: 'pauseNode', node: 'NODE2' }, ['node']],
     [
       'a possible owner',
       { type: 'setResourceProperties', resource: 'SA (EVS1)', possibleOwners: ['NODE1'] },
       ['node'],
     ],
-  ])('is what %s keeps going', (_what, command, expected) => {
+  ])('reports the risk from losing %s', (_what, command, expected) => {
     const run = redundant();
     run.do(command);
     expect(risks(run.world)).toEqual(expected);
   });
 
-  test('is power when both supplies hang on the same feed', () => {
+  test('reports a power risk when both supplies use the same feed', () => {
     const run = redundant();
     run.do({ type: 'disconnectCable', port: 'NODE2/psu2' });
     run.do({ type: 'connectCable', cableKind: 'power', from: 'NODE2/psu2', to: 'PDU-A/out8' });
     expect(risks(run.world)).toEqual(['power']);
   });
 
-  test('is node, path and quorum when a node that is up sees no disk', () => {
+  test('reports node, path and quorum risks when a running node cannot see any disk', () => {
     const run = redundant();
     run.do({ type: 'disconnectCable', port: 'NODE2/hba1' });
     run.do({ type: 'disconnectCable', port: 'NODE2/hba2' });
     expect(risks(run.world)).toEqual(['node', 'path', 'quorum']);
   });
 
-  test('ends with the last thing that is mended, and the time is counted', () => {
+  test('counts time at risk until the last problem is fixed', () => {
     const run = redundant();
     const before = run.world.ledger.riskMs;
     run.do({ type: 'disconnectCable', port: 'NODE2/psu1' });
@@ -83,7 +83,7 @@ describe('what is at risk', () => {
     expect(run.world.ledger.riskMs - before).toBe(minutes(5));
   });
 
-  test('pauses during an outage and never says then that redundancy is back', () => {
+  test('pauses during an outage without reporting that redundancy is restored', () => {
     const run = redundant();
     const told = () => run.world.events.flatMap(({ type }) => (type.startsWith('risk.') ? [type] : []));
     const before = run.world.ledger.riskMs;

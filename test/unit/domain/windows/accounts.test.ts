@@ -20,8 +20,8 @@ const restart = () => {
   run.wait(minutes(5));
 };
 
-describe('the account of the Cluster service in the directory', () => {
-  it('can be mended after it was made with a password to change (L-47)', () => {
+describe('the Cluster service account in Active Directory', () => {
+  it('cannot start the service until "User must change password" is cleared (L-47)', () => {
     run.do({ type: 'setUserProperties', name: 'CLUSSVC', mustChangePassword: true });
     expect(account(run.world)).toMatchObject({ mustChangePassword: true, name: 'clussvc' });
     restart();
@@ -33,7 +33,7 @@ describe('the account of the Cluster service in the directory', () => {
     expect(joined(run.world)).toBe('up');
   });
 
-  it('with another password lets run what runs, and nothing start until the nodes know it (F-25)', () => {
+  it('keeps running services up after a password reset, but cannot start them until the nodes are updated (F-25)', () => {
     const oldPassword = account(run.world)?.password ?? '';
     run.do({ type: 'resetPassword', name: 'clussvc', password: oldPassword, mustChangePassword: false });
     expect(stale(run.world)).toEqual([false, false]);
@@ -50,14 +50,14 @@ describe('the account of the Cluster service in the directory', () => {
     expect(joined(run.world)).toBe('up');
   });
 
-  it('is lost to the nodes when it is deleted, and its name is free again', () => {
+  it("invalidates the nodes' stored credentials when it is deleted", () => {
     run.do({ type: 'deleteUser', name: 'clussvc' });
     expect(account(run.world)).toBeUndefined();
     expect(stale(run.world)).toEqual([true, true]);
     expect(run.try({ type: 'deleteUser', name: 'clussvc' })).toMatchObject({ reason: 'account.unknown' });
   });
 
-  it('changes no node when another account is meant', () => {
+  it('is unaffected by changes to other accounts', () => {
     run.do({
       type: 'createUser',
       name: 'ada',
@@ -71,7 +71,7 @@ describe('the account of the Cluster service in the directory', () => {
     expect(stale(run.world)).toEqual([false, false]);
   });
 
-  it('refuses what cannot be', () => {
+  it('rejects short passwords, unknown accounts and unknown nodes', () => {
     const reset = (name: string, password: string) =>
       run.try({ type: 'resetPassword', name, password, mustChangePassword: false });
     expect(reset('clussvc', 'short')).toMatchObject({ reason: 'password.tooShort' });

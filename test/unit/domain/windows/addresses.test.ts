@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { isValidAddress, isValidMask, networkAddress } from '#domain';
 import { isHostOf, sameSubnet } from '../../../../src/domain/core/addresses.ts';
 
-describe('addresses', () => {
-  it.each(['10.1.0.11', '1.0.0.1', '223.255.255.254', '192.168.0.255'])('takes %s', (text) => {
+describe('IP address handling', () => {
+  it.each(['10.1.0.11', '1.0.0.1', '223.255.255.254', '192.168.0.255'])('accepts %s', (text) => {
     expect(isValidAddress(text)).toBe(true);
   });
 
@@ -20,22 +20,25 @@ describe('addresses', () => {
     '127.0.0.1',
     '224.0.0.1',
     '1e1.0.0.1',
-  ])('refuses "%s"', (text) => {
+  ])('rejects "%s"', (text) => {
     expect(isValidAddress(text)).toBe(false);
   });
 
-  it.each(['255.0.0.0', '255.255.0.0', '255.255.255.252', '128.0.0.0'])('takes the mask %s', (text) => {
-    expect(isValidMask(text)).toBe(true);
-  });
+  it.each(['255.0.0.0', '255.255.0.0', '255.255.255.252', '128.0.0.0'])(
+    'accepts the subnet mask %s',
+    (text) => {
+      expect(isValidMask(text)).toBe(true);
+    },
+  );
 
   it.each(['0.0.0.0', '255.255.255.255', '255.255.255.254', '255.0.255.0', '0.255.0.0', '255.255', ''])(
-    'refuses the mask "%s"',
+    'rejects the subnet mask "%s"',
     (text) => {
       expect(isValidMask(text)).toBe(false);
     },
   );
 
-  it('cuts out the network and compares within it', () => {
+  it('computes network addresses and compares subnets', () => {
     expect(networkAddress('10.1.2.3', '255.255.0.0')).toBe('10.1.0.0');
     expect(networkAddress('200.1.2.200', '255.255.255.128')).toBe('200.1.2.128');
     expect(networkAddress('nonsense', '255.0.0.0')).toBe('');
@@ -44,7 +47,7 @@ describe('addresses', () => {
     expect(sameSubnet('x', 'x', '255.255.0.0')).toBe(false);
   });
 
-  it('tells hosts from the network and from everybody', () => {
+  it('distinguishes host addresses from network and broadcast addresses', () => {
     expect(isHostOf('10.1.0.1', '255.255.0.0')).toBe(true);
     expect(isHostOf('10.1.0.0', '255.255.0.0')).toBe(false);
     expect(isHostOf('10.1.255.255', '255.255.0.0')).toBe(false);

@@ -24,10 +24,10 @@ const second = (run: Run) => {
   return node;
 };
 
-/** The lamp on the front of NODE2. */
+/** Returns the state of NODE2's front panel LED. */
 const lampOf = (run: Run) => viewModelOf(run.world).devices.find(({ name }) => name === 'NODE2')?.lamp;
 
-/** NODE2 backed up whole, if so wished; then its disk dies and a new one is in. */
+/** Optionally takes an ASR backup of NODE2, then fails and replaces its system disk. */
 function broken(backed: boolean): Run {
   const run = afterSetup();
   if (backed) {
@@ -44,7 +44,7 @@ function broken(backed: boolean): Run {
 }
 
 describe('a backup', () => {
-  it('is there when it has come to its end, with its date and what is in it (A-1, A-6)', () => {
+  it('is recorded on completion with its date and contents (A-1, A-6)', () => {
     const run = afterSetup();
     const began = run.world.now;
     run.do(backUp());
@@ -59,7 +59,7 @@ describe('a backup', () => {
     expect(set?.saved.node).not.toHaveProperty('backups');
   });
 
-  it('needs a medium that can be written; a file of the same name is replaced, a tape is not', () => {
+  it('requires writable media, and overwrites a file with the same name but not a tape', () => {
     const run = afterSetup();
     expect(run.try(backUp('Backup.bkf'))).toMatchObject({ ok: false, reason: 'backup.mediaInvalid' });
     expect(run.try(backUp('X:\\Backup.bkf'))).toMatchObject({ ok: false, reason: 'backup.mediaMissing' });
@@ -74,7 +74,7 @@ describe('a backup', () => {
     ]);
   });
 
-  it('warns of the system disk and of a stopped Cluster service (A-10)', () => {
+  it('warns if it is stored on the system disk or if the Cluster service is stopped (A-10)', () => {
     const run = afterSetup();
     const reasons = () => {
       const verdict = run.try(backUp('C:\\Backup.bkf'));
@@ -87,7 +87,7 @@ describe('a backup', () => {
     expect(reasons()).toEqual(['backup.onSystemDisk', 'backup.serviceStopped']);
   });
 
-  it('that is cancelled, or whose computer stops, leaves nothing', () => {
+  it('is discarded if it is canceled or the computer stops', () => {
     const run = afterSetup();
     expect(run.try({ type: 'cancelBackup', node: 'NODE2' })).toMatchObject({ reason: 'backup.noneRunning' });
     run.do(backUp());
@@ -105,8 +105,8 @@ describe('a backup', () => {
   });
 });
 
-describe('a system disk that dies', () => {
-  it('stops the computer where it stands, and there is no next start', () => {
+describe('a system disk failure', () => {
+  it('hangs the computer and prevents it from booting', () => {
     const run = afterSetup();
     run.do(diskDies);
     expect(computerState(run.world, second(run).id)).toBe('hung');
@@ -129,7 +129,7 @@ describe('a system disk that dies', () => {
 });
 
 describe('Automated System Recovery', () => {
-  it('takes its time, brings the node back as it was, and lets it join (A-7)', () => {
+  it("restores the node's previous state after the recovery time, and the node rejoins (A-7)", () => {
     const before = afterSetup();
     const was = second(before);
     const run = broken(true);
@@ -143,7 +143,7 @@ describe('Automated System Recovery', () => {
     expect(now).toEqual(was);
   });
 
-  it('begins anew after a loss of power: the disk is empty', () => {
+  it('must be restarted from an empty disk after a power loss', () => {
     const run = broken(true);
     run.do({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 });
     run.wait(minutes(10));
@@ -154,7 +154,7 @@ describe('Automated System Recovery', () => {
     run.do({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 });
   });
 
-  it('brings an old password of the Cluster service back with it (F-25)', () => {
+  it('restores the Cluster service password from the backup, even if it is outdated (F-25)', () => {
     const run = broken(true);
     const [account] = rows(run.world, 'account');
     run.do({
@@ -170,8 +170,8 @@ describe('Automated System Recovery', () => {
   });
 });
 
-describe('a node without a set (A-15)', () => {
-  it('gets Windows alone, is evicted, joins the domain and is added again', () => {
+describe('a node with no ASR backup set (A-15)', () => {
+  it('can be recovered by reinstalling Windows, evicting it, joining the domain and adding it again', () => {
     const run = broken(false);
     expect(run.try({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 })).toMatchObject({
       reason: 'restore.noFloppy',

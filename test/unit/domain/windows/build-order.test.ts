@@ -15,7 +15,7 @@ const format = (node: string, letter = 'S'): Command => ({
 });
 const letter = (node: string): Command => ({ type: 'changeDriveLetter', node, disk: 2, letter: 'S' });
 
-/** Both servers run; the data disk has a signature. */
+/** Starts both servers and initializes the data disk. */
 function bothOn(): Run {
   const run = new Run(twoNodeRoom());
   for (const command of wiring) run.do(command);
@@ -31,8 +31,8 @@ function formatted(run: Run, node: string): void {
 
 const fileSystem = (run: Run) => run.world.entities.disk['disk:2']?.volume?.fileSystem;
 
-describe('two servers that see a disk before there is a cluster (L-56)', () => {
-  it('do no harm as long as only one of them writes', () => {
+describe('two servers that share a disk without a cluster (L-56)', () => {
+  it('leave the volume intact if only one of them writes to it', () => {
     const run = bothOn();
     formatted(run, 'NODE1');
     formatted(run, 'NODE1');
@@ -50,7 +50,7 @@ describe('two servers that see a disk before there is a cluster (L-56)', () => {
     expect(suitableQuorumDisks(run.world, ['NODE1'])).toEqual([]);
   });
 
-  it('corrupt it when the second one mounts what the first one uses, and both say so in their logs (V-57)', () => {
+  it('corrupt the volume when both mount it, and both log an NTFS error (V-57)', () => {
     const run = bothOn();
     formatted(run, 'NODE1');
     run.do(letter('NODE2'));
@@ -61,7 +61,7 @@ describe('two servers that see a disk before there is a cluster (L-56)', () => {
     }
   });
 
-  it('can be mended by one server alone', () => {
+  it('can reformat a corrupt volume once one of them is shut down', () => {
     const run = bothOn();
     formatted(run, 'NODE1');
     run.do(letter('NODE2'));
@@ -75,7 +75,7 @@ describe('two servers that see a disk before there is a cluster (L-56)', () => {
     expect(diskHolders(run.world, 'disk:2')).toEqual(['node:NODE1']);
   });
 
-  it('may use it one after the other', () => {
+  it('can safely use the volume one at a time', () => {
     const run = bothOn();
     formatted(run, 'NODE1');
     run.do({ type: 'shutDownComputer', node: 'NODE1' });
@@ -85,7 +85,7 @@ describe('two servers that see a disk before there is a cluster (L-56)', () => {
     expect(fileSystem(run)).toBe('NTFS');
   });
 
-  it('are held apart by the cluster, once there is one', () => {
+  it('are prevented from concurrent access once a cluster is created', () => {
     const run = new Run(twoNodeRoom());
     for (const command of wiring) run.do(command);
     switchOn(run);
@@ -97,8 +97,8 @@ describe('two servers that see a disk before there is a cluster (L-56)', () => {
   });
 });
 
-describe('a volume that cannot be read', () => {
-  it('is no disk of a cluster', () => {
+describe('an unreadable volume', () => {
+  it('cannot be used for a Physical Disk resource', () => {
     const run = new Run(twoNodeRoom());
     for (const command of wiring) run.do(command);
     switchOn(run);

@@ -20,7 +20,7 @@ const secure = (requireSsl: boolean): Command => ({
   requireSsl,
 });
 
-/** Level 19 with every way open; `without`: steps of its solution that are left out. */
+/** Plays the reference solution for level 19, omitting the given command types. */
 function open(without: readonly Command['type'][] = []): Session {
   const level = levelCalled('19-four-ways-in');
   const session = createSession({ level, seed: 3 });
@@ -29,7 +29,7 @@ function open(without: readonly Command['type'][] = []): Session {
   return session;
 }
 
-/** Of 60 people with a browser, how many get no answer. */
+/** Returns how many of the 60 OWA users cannot connect. */
 function browsersWithout(world: World): number | undefined {
   const evs = evsNamed(world, 'EVS1');
   const found = evs === undefined ? [] : clientService(world, evs.id);
@@ -41,8 +41,8 @@ function moveAway(session: Session): void {
   session.advanceTo(ms(session.frame().world.now + minutes(4)));
 }
 
-describe('certificates of web sites (E-75)', () => {
-  it('let browsers in on the node that has one', () => {
+describe('web server certificates (E-75)', () => {
+  it('must be installed on the owner node for browsers to connect', () => {
     const session = open(['installCertificate']);
     expect(browsersWithout(session.frame().world)).toBe(0);
     moveAway(session);
@@ -54,14 +54,14 @@ describe('certificates of web sites (E-75)', () => {
     expect(browsersWithout(session.frame().world)).toBe(0);
   });
 
-  it('are asked for by SSL alone', () => {
+  it('are needed only when SSL is required', () => {
     const session = open(['installCertificate']);
     expect(session.submit(secure(false)).ok).toBe(true);
     moveAway(session);
     expect(browsersWithout(session.frame().world)).toBe(0);
   });
 
-  it('are missed before somebody is shut out, and are installed once', () => {
+  it('trigger a warning if missing when SSL is enabled, and can be installed only once per web site', () => {
     const { world } = open(['installCertificate']).frame();
     expect(queryCommand(world, secure(true))).toMatchObject({
       warnings: [{ reason: 'protocol.certificateMissing', params: { nodes: 'NODE2' } }],
@@ -78,7 +78,7 @@ describe('certificates of web sites (E-75)', () => {
     });
   });
 
-  it('do not help where front-end servers ask without SSL', () => {
+  it('do not help front-end servers, which connect without SSL', () => {
     const session = open();
     const { world } = session.frame();
     const behind = { ...world, frontEnds: ['NODE2'] } as World;

@@ -26,7 +26,7 @@ const offset = ({ world }: Run, node: string) => nodeNamed(world, node)?.clockOf
 const skews = ({ world }: Run, node: string) =>
   windowsEvents(world, node).filter(({ source, eventId }) => source === 'W32Time' && eventId === 36);
 
-/** Two servers with addresses, NODE2 outside of the domain with a clock of its own. */
+/** Sets up two networked servers. NODE2 is not a domain member and has the given clock offset. */
 function outside(clockOffsetMs: number): Run {
   const setup = twoNodeRoom();
   const run = new Run({
@@ -41,18 +41,18 @@ function outside(clockOffsetMs: number): Run {
   return run;
 }
 
-describe('a clock that is wrong (F-31)', () => {
+describe('clock skew (F-31)', () => {
   it.each([
     [-minutes(12), 'clock.skewed'],
     [minutes(5) + 1, 'clock.skewed'],
     [minutes(5), null],
     [-minutes(4), null],
-  ])('by %i ms: the domain answers %s to who wants to join', (wrong, reason) => {
+  ])('with an offset of %i ms, the domain join error is %s', (wrong, reason) => {
     const { world } = outside(wrong);
     expect(reasonOf(world, { type: 'joinDomain', node: 'NODE2', domain: 'CORP' })).toBe(reason);
   });
 
-  it('lets the computer join once it is set, by hand or by the controller', () => {
+  it('stops blocking a domain join once the clock is set manually or from the domain controller', () => {
     const run = outside(-minutes(12));
     const join: Command = { type: 'joinDomain', node: 'NODE2', domain: 'CORP' };
     expect(reasonOf(run.world, { type: 'synchronizeClock', node: 'NODE2', source: 'domain' })).toBe(
@@ -64,7 +64,7 @@ describe('a clock that is wrong (F-31)', () => {
     expect(nodeNamed(run.world, 'NODE2')).not.toHaveProperty('clockOffsetMs');
   });
 
-  it('turns away who has not logged on there before', () => {
+  it("blocks a user's first logon to the computer", () => {
     const run = builtRun();
     run.do(clock('NODE2', 900));
     run.do({
@@ -87,7 +87,7 @@ describe('a clock that is wrong (F-31)', () => {
     expect(reasonOf(run.world, log('ada', 'Sesame-1'))).toBeNull();
   });
 
-  it('keeps a name with Kerberos from coming online, and says so in the log', () => {
+  it('prevents a Kerberos-enabled Network Name from coming online and logs an event', () => {
     const run = builtRun();
     run.do({ type: 'offlineGroup', group: 'EVS1' });
     run.wait(minutes(5));
@@ -116,7 +116,7 @@ describe('a clock that is wrong (F-31)', () => {
     expect(state()).toBe('Online');
   });
 
-  it('keeps a node from joining the cluster until it is right', () => {
+  it('prevents a node from joining the cluster until it is corrected', () => {
     const run = builtRun();
     run.do({ type: 'stopClusterService', node: 'NODE2' });
     run.wait(minutes(2));
@@ -132,8 +132,8 @@ describe('a clock that is wrong (F-31)', () => {
   });
 });
 
-describe('the computer’s own time', () => {
-  it('is what it writes beside its events, as it was at that instant', () => {
+describe("a computer's local clock", () => {
+  it('timestamps each event with the offset that applied at the time', () => {
     const run = outside(-minutes(12));
     const before = byOwnClock(run.world, 'NODE2', windowsEvents(run.world, 'NODE2'));
     const right = windowsEvents(run.world, 'NODE2');
@@ -150,7 +150,7 @@ describe('the computer’s own time', () => {
     expect(byOwnClock(run.world, 'NODE1', right)).toEqual(right);
   });
 
-  it('is shown and set at the prompt', () => {
+  it('can be displayed and set at the command prompt', () => {
     const run = builtRun();
     const shown = type(run, 'time').text;
     expect(shown).toMatch(/^\d\d:\d\d:\d\d$/);
@@ -171,13 +171,13 @@ describe('the computer’s own time', () => {
     ['net time \\\\NODE9', 'network path'],
     ['net time /nonsense', 'NET TIME'],
     ['w32tm', 'W32TM /RESYNC'],
-  ])('%s: %s', (line, part) => {
+  ])('"%s" prints "%s" and changes nothing', (line, part) => {
     const typed = type(builtRun(), line);
     expect(typed.text).toContain(part);
     expect(typed.commands).toEqual([]);
   });
 
-  it('is in the hardware: a new Windows has it too', () => {
+  it('keeps its offset when Windows is reinstalled', () => {
     const run = outside(-minutes(12));
     run.world = { ...run.world, windowsCds: ['enterprise'] };
     run.do({

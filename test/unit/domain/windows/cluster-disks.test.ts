@@ -16,8 +16,8 @@ function cluster(): Run {
 
 const letter = (node: string): Command => ({ type: 'changeDriveLetter', node, disk: 2, letter: 'T' });
 
-describe('disks of a cluster', () => {
-  it('are seen by both nodes and held by the owner alone (L-41)', () => {
+describe('cluster disks', () => {
+  it('are visible to both nodes but accessible only to the owner (L-41)', () => {
     const run = cluster();
     expect(visibleDisks(run.world, 'node:NODE2').map((disk) => disk.number)).toEqual([1, 2]);
     expect(diskHolders(run.world, 'disk:2')).toEqual(['node:NODE1']);
@@ -28,7 +28,7 @@ describe('disks of a cluster', () => {
     ).toMatchObject({ ok: false, reason: 'disk.heldByCluster' });
   });
 
-  it('go over in order when the owner is shut down, without anybody calling it a failure', () => {
+  it('move cleanly, with no failure reported, when the owner shuts down', () => {
     const run = cluster();
     const before = run.world.events.length;
     run.do({ type: 'shutDownComputer', node: 'NODE1' });

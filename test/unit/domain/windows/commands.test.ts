@@ -28,19 +28,19 @@ const connection = (fields: Partial<CommandOf<'configureConnection'>> = {}): Com
 });
 
 describe('configureConnection', () => {
-  it('sets what the property sheet holds', () => {
+  it('applies the TCP/IP properties', () => {
     run.do(connection());
     expect(run.world.entities.nic['nic:NODE1/nic1']).toMatchObject({
       name: 'Public',
       address: '10.1.0.11',
       dns: ['10.1.0.10'],
     });
-    run.do(connection()); // the same again changes nothing and conflicts with nothing
+    run.do(connection()); // reapplying the same settings causes no conflict
     run.do(connection({ address: '', mask: '', gateway: '' }));
     expect(run.world.entities.nic['nic:NODE1/nic1']?.address).toBe('');
   });
 
-  it('keeps the WINS servers in their order, and none when the command names none', () => {
+  it('preserves the WINS server order and clears the list if the command omits it', () => {
     const nic = () => run.world.entities.nic['nic:NODE1/nic1'];
     run.do(connection({ wins: ['10.1.0.12', '10.1.0.10'] }));
     expect(nic()?.wins).toEqual(['10.1.0.12', '10.1.0.10']);
@@ -70,11 +70,11 @@ describe('configureConnection', () => {
     [{ address: '', mask: '', gateway: '', wins: ['224.0.0.1'] }, 'wins.invalid'],
     [{ address: '10.1.0.10' }, 'address.taken'],
     [{ address: '10.1.0.1', gateway: '' }, 'address.taken'],
-  ] as const)('refuses %o: %s', (fields, reason) => {
+  ] as const)('rejects %o with %s', (fields, reason) => {
     expect(run.try(connection(fields as never))).toMatchObject({ ok: false, reason });
   });
 
-  it('knows the addresses of computers that run, and only of those', () => {
+  it('detects address conflicts only with running computers', () => {
     run.do(connection());
     const same = connection({ node: 'NODE2' });
     expect(run.try(same)).toMatchObject({ reason: 'address.taken', params: { owner: 'NODE1' } });
@@ -83,7 +83,7 @@ describe('configureConnection', () => {
     expect(run.try(connection())).toMatchObject({ reason: 'node.notRunning' });
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     run.wait(minutes(3));
-    // Two computers with one address: whoever loses it logs the conflict (V-54).
+    // When two computers have the same address, the one that loses it logs the conflict (V-54).
     run.do({ type: 'restartComputer', node: 'NODE2' });
     run.wait(minutes(5));
     expect(run.world.events.map((event) => event.type)).toContain('connection.addressConflict');
@@ -97,7 +97,7 @@ describe('setBindingOrder', () => {
     return node === undefined ? [] : nicsInBindingOrder(run.world, node).map(({ id }) => id);
   };
 
-  it('keeps the order that was set, and forgets it when it is that of the ports again (W-37)', () => {
+  it('stores the order only if it differs from the default port order (W-37)', () => {
     expect(bound()).toEqual(['nic:NODE1/nic1', 'nic:NODE1/nic2']);
     expect(order(['nic2', 'nic1']).ok).toBe(true);
     expect(bound()).toEqual(['nic:NODE1/nic2', 'nic:NODE1/nic1']);
@@ -106,7 +106,7 @@ describe('setBindingOrder', () => {
     expect(run.world.entities.node['node:NODE1']).not.toHaveProperty('bindingOrder');
   });
 
-  it('outlasts a restart', () => {
+  it('persists across a restart', () => {
     order(['nic2', 'nic1']);
     run.do({ type: 'restartComputer', node: 'NODE1' });
     run.wait(minutes(5));
@@ -121,7 +121,7 @@ describe('setBindingOrder', () => {
     [['nic1', 'nic2', 'nic1'], 'NODE1', 'connection.orderIncomplete'],
     [[], 'NODE1', 'connection.orderIncomplete'],
     [['nic2', 'nic1'], 'NODE9', 'node.unknown'],
-  ])('refuses %o on %s: %s', (adapters, node, reason) => {
+  ])('rejects %o on %s with %s', (adapters, node, reason) => {
     expect(order(adapters, node)).toMatchObject({ ok: false, reason });
   });
 });
@@ -139,7 +139,7 @@ describe('Disk Management', () => {
       ...fields,
     });
 
-  it('initialises once, with a warning while the other server sees the disk too (L-41, L-56)', () => {
+  it('initializes a disk only once and warns if the other server can also see it (L-41, L-56)', () => {
     expect(initialise(1)).toMatchObject({
       ok: true,
       warnings: [{ reason: 'disk.inUseByOtherNode', params: { node: 'NODE2' } }],
@@ -151,7 +151,7 @@ describe('Disk Management', () => {
     expect(initialise(2, 'NODE2')).toMatchObject({ reason: 'disk.notVisible' });
   });
 
-  it('formats in its time, one volume a letter', () => {
+  it('formats a volume as a timed job and requires a unique drive letter', () => {
     expect(format()).toMatchObject({ reason: 'disk.notInitialised' });
     initialise(1);
     initialise(2);
@@ -177,12 +177,12 @@ describe('Disk Management', () => {
     ['QQ', 'letter.invalid'],
     ['', 'letter.invalid'],
     ['Ä', 'letter.invalid'],
-  ])('does not give the letter "%s"', (letter, reason) => {
+  ])('rejects the drive letter "%s"', (letter, reason) => {
     initialise(1);
     expect(format({ letter })).toMatchObject({ ok: false, reason });
   });
 
-  it('warns of FAT32 and of data that will go, and checks labels', () => {
+  it('warns about FAT32 and data loss, and validates labels', () => {
     initialise(1);
     expect(format({ label: 'x'.repeat(33) })).toMatchObject({
       reason: 'name.tooLong',
@@ -197,7 +197,7 @@ describe('Disk Management', () => {
     expect(again.ok && again.warnings.map((warning) => warning.reason)).toContain('disk.alreadyFormatted');
   });
 
-  it('fails the format when the path goes meanwhile', () => {
+  it('fails a format if the storage path is lost', () => {
     initialise(1);
     format();
     run.do({ type: 'disconnectCable', port: 'NODE1/hba1' });
@@ -206,7 +206,7 @@ describe('Disk Management', () => {
     expect(run.world.events.filter((event) => event.type === 'job.failed')).toHaveLength(1);
   });
 
-  it('changes letters', () => {
+  it('changes drive letters', () => {
     const change = (letter: string) => run.try({ type: 'changeDriveLetter', node: 'NODE1', disk: 1, letter });
     initialise(1);
     expect(change('S')).toMatchObject({ reason: 'disk.noVolume' });
@@ -230,7 +230,7 @@ describe('createUser', () => {
       ...fields,
     });
 
-  it('adds an account to the directory', () => {
+  it('adds an account to Active Directory', () => {
     expect(create().ok).toBe(true);
     expect(Object.values(run.world.entities.account)).toMatchObject([
       { name: 'clussvc', displayName: 'Cluster Service' },
@@ -244,11 +244,11 @@ describe('createUser', () => {
     [{ name: 'x'.repeat(21) }, 'name.tooLong'],
     [{ name: 'clus@svc' }, 'name.invalidCharacters'],
     [{ name: 'clus svc.' }, 'name.invalidCharacters'],
-  ])('refuses %o: %s', (fields, reason) => {
+  ])('rejects %o with %s', (fields, reason) => {
     expect(create(fields)).toMatchObject({ ok: false, reason });
   });
 
-  it('needs the domain controller', () => {
+  it('requires a reachable domain controller', () => {
     run.do({ type: 'holdPowerButton', device: 'DC1' });
     expect(create()).toMatchObject({ ok: false, reason: 'directory.unreachable' });
   });

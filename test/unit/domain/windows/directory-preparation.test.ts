@@ -5,7 +5,7 @@ import { prepareWindows, switchOn, wiring } from '../../../support/building.ts';
 import { Run } from '../../../support/run.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-/** Two computers of a domain that has not heard of Exchange. */
+/** Sets up two computers in a domain that has not been prepared for Exchange. */
 function bareDomain(): Run {
   const setup = twoNodeRoom();
   const directory = { ...setup.directory, forestPrepared: false, domainPrepared: false };
@@ -26,7 +26,7 @@ const setup = {
 } as const;
 
 describe('ForestPrep and DomainPrep (E-39b)', () => {
-  it('come in this order, and Setup waits for both', () => {
+  it('must run in that order before Exchange Setup', () => {
     const run = bareDomain();
     expect(queryCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
       refused('exchange.forestNotPrepared'),
@@ -48,7 +48,7 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
     });
   });
 
-  it('run at one place at a time, and a second time with a warning', () => {
+  it('run on one node at a time and warn if they are repeated', () => {
     const run = bareDomain();
     run.do(forest());
     expect(queryCommand(run.world, forest('NODE2'))).toEqual(
@@ -62,7 +62,7 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
     });
   });
 
-  it('fail when the domain controller goes away meanwhile', () => {
+  it('fail if the domain controller becomes unreachable', () => {
     const run = bareDomain();
     run.do(forest());
     run.wait(minutes(5));

@@ -40,7 +40,7 @@ const store = ({ world }: Run) => evsNamed(world, 'EVS1')?.storageGroups[0]?.sto
 const without = ({ world }: Run) => usersWithoutMail(world);
 const told = ({ world }: Run) => world.events.filter(({ type }) => type === 'store.pathLost');
 
-/** Q and S stand on NODE1, before there is a cluster. */
+/** Sets up drives Q and S on NODE1, without a cluster. */
 function prepared(): Run {
   const run = new Run(twoNodeRoom());
   for (const command of wiring) run.do(command);
@@ -49,8 +49,8 @@ function prepared(): Run {
   return run;
 }
 
-describe('a drive letter that is removed (L-14)', () => {
-  it('is free again, and the volume keeps what is on it', () => {
+describe('removing a drive letter (L-14)', () => {
+  it('frees the letter and preserves the volume', () => {
     const run = prepared();
     run.do(remove());
     expect(second(run)?.volume).toMatchObject({ letter: '', fileSystem: 'NTFS', label: 'Data' });
@@ -62,7 +62,7 @@ describe('a drive letter that is removed (L-14)', () => {
     expect(second(run)?.volume).toMatchObject({ letter: 'T', label: 'Data' });
   });
 
-  it('stays with another computer that uses the volume without a cluster', () => {
+  it('does not affect another computer that uses the same unclustered volume', () => {
     const run = prepared();
     expect(reasonOf(run, remove('NODE2'))).toBe('letter.none');
     run.do(letter('S', 'NODE2'));
@@ -71,13 +71,13 @@ describe('a drive letter that is removed (L-14)', () => {
     expect(second(run)?.mountedOn).toEqual(['node:NODE1']);
   });
 
-  it('is refused to whoever does not have the disk', () => {
+  it('is rejected on a node that does not own the disk', () => {
     expect(reasonOf(builtRun(), remove('NODE2'))).toBe('disk.heldByCluster');
   });
 });
 
-describe('a letter under which Exchange keeps its files', () => {
-  it('takes the stores with it until the volume has it back and somebody mounts them', () => {
+describe('a drive that contains Exchange databases', () => {
+  it('dismounts its stores if its letter is removed, and requires a manual mount after the letter is restored', () => {
     const run = builtRun();
     expect(warningsOf(run, remove())).toEqual(['letter.programsRely', 'letter.mailFiles']);
     run.do(remove());
@@ -94,7 +94,7 @@ describe('a letter under which Exchange keeps its files', () => {
     expect(without(run)).toBe(0);
   });
 
-  it('is missed under another letter as well, also by a store that only starts then', () => {
+  it('prevents its stores from mounting if its letter changes while they are offline', () => {
     const run = builtRun();
     expect(warningsOf(run, letter('T'))).toEqual(['disk.inUseByOtherNode', 'letter.mailFiles']);
     expect(warningsOf(run, letter('S'))).toEqual(['disk.inUseByOtherNode']);

@@ -29,7 +29,7 @@ const format = (fileSystem: 'NTFS' | 'FAT32' = 'NTFS'): Command => ({
 const deletion: Command = { type: 'deleteVolume', ...on };
 const convert = (to: 'basic' | 'dynamic'): Command => ({ type: 'convertDisk', ...on, to });
 
-/** The room with its data disk as another server left it. */
+/** Returns a setup whose data disk was left as a dynamic disk by another server. */
 function dynamicRoom(): WorldSetup {
   const setup = twoNodeRoom();
   return {
@@ -65,14 +65,14 @@ const analysis = (run: Run, quorumDisk = '') =>
   );
 
 describe('a dynamic disk', () => {
-  it('is one that a level gives: with a signature, without a volume (L-31)', () => {
+  it('starts out initialized and empty when a level provides it (L-31)', () => {
     const run = started(dynamicRoom());
     expect(dataDisk(run)).toMatchObject({ initialised: true, dynamic: true, volume: null });
     expect(reasonsOf(run, { type: 'initialiseDisk', ...on })).toBe('disk.alreadyInitialised');
     expect(dataDisk(started(twoNodeRoom()))).not.toHaveProperty('dynamic');
   });
 
-  it('becomes basic again when it is empty, and then is like one that never was dynamic (L-31)', () => {
+  it('can be reverted only when empty, and is then identical to any basic disk (L-31)', () => {
     const run = started(dynamicRoom());
     expect(reasonsOf(run, convert('dynamic'))).toBe('disk.alreadyDynamic');
     run.do(format());
@@ -92,7 +92,7 @@ describe('a dynamic disk', () => {
     );
   });
 
-  it('keeps its volume on the way from basic to dynamic, with a warning', () => {
+  it('keeps its volume when it is converted from a basic disk, with a warning', () => {
     const run = started(twoNodeRoom());
     expect(reasonsOf(run, convert('dynamic'))).toBe('disk.notInitialised');
     run.do({ type: 'initialiseDisk', ...on });
@@ -102,7 +102,7 @@ describe('a dynamic disk', () => {
     expect(dataDisk(run)).toMatchObject({ dynamic: true, volume: { letter: 'S' } });
   });
 
-  it('is out of reach of a computer that does not see it', () => {
+  it('cannot be modified by a computer that cannot see it', () => {
     const run = started(dynamicRoom());
     run.do({ type: 'disconnectCable', port: 'NODE1/hba1' });
     for (const command of [convert('basic'), deletion, { type: 'convertFileSystem', ...on } as const])
@@ -111,7 +111,7 @@ describe('a dynamic disk', () => {
 });
 
 describe('a cluster', () => {
-  it('finds a dynamic disk in its analysis and takes it neither as quorum nor as a resource (L-31)', () => {
+  it('warns about a dynamic disk during analysis and rejects it as a quorum or resource (L-31)', () => {
     const run = started(twoNodeRoom());
     prepareWindows(run);
     run.do(convert('dynamic'));
@@ -140,14 +140,14 @@ describe('a cluster', () => {
     run.do(resource);
   });
 
-  it('forms without a disk when the only ones are dynamic (L-31, Q-7)', () => {
+  it('finds no shared quorum disk if all disks are dynamic (L-31, Q-7)', () => {
     const setup = twoNodeRoom();
     const run = started({ ...setup, disks: setup.disks.map((disk) => ({ ...disk, dynamic: true })) });
     expect(analysis(run).map(({ code }) => code)).toContain('quorum.noSharedDisk');
     expect(createWorld(setup, 1).entities.disk['disk:1']).not.toHaveProperty('dynamic');
   });
 
-  it('lets nobody delete or convert a disk that is its resource, not even the node that has it (L-31, L-41)', () => {
+  it('prevents any node, including the owner, from deleting or converting a cluster volume (L-31, L-41)', () => {
     const run = started(twoNodeRoom());
     prepareWindows(run);
     buildCluster(run);
@@ -160,7 +160,7 @@ describe('a cluster', () => {
         expect(reasonsOf(run, command)).toBe('disk.heldByCluster');
   });
 
-  it('fails to be made on a disk that was emptied meanwhile', () => {
+  it('is not created if the quorum volume is deleted while the wizard is running', () => {
     const run = started(twoNodeRoom());
     prepareWindows(run);
     run.do({
@@ -181,7 +181,7 @@ describe('a cluster', () => {
 });
 
 describe('convert', () => {
-  it('makes NTFS of FAT32 and keeps the volume (L-32)', () => {
+  it('converts FAT32 to NTFS and preserves the volume (L-32)', () => {
     const run = started(twoNodeRoom());
     const conversion: Command = { type: 'convertFileSystem', ...on };
     run.do({ type: 'initialiseDisk', ...on });

@@ -5,7 +5,7 @@ import { buildCluster, createMsdtc, prepareWindows, switchOn, wiring } from '../
 import { Run } from '../../../support/run.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-it('installs the program files of Exchange on a local disk only (E-3)', () => {
+it('installs the Exchange program files only on a local disk (E-3)', () => {
   const run = new Run(twoNodeRoom(), 1);
   for (const command of wiring) run.do(command);
   switchOn(run);

@@ -53,7 +53,7 @@ const problemOf = (run: Run, where = first) => storeProblem(run.world, evsOf(run
 const eventsOf = ({ world }: Run, type: string) => world.events.filter((event) => event.type === type);
 const lastJob = ({ world }: Run) => rows(world, 'job').at(-1);
 
-/** The cluster with a second mailbox store that is mounted. */
+/** Returns a cluster with a second, mounted mailbox store. */
 function withStore(): Run {
   const run = builtRun();
   run.do(newGroup);
@@ -63,7 +63,7 @@ function withStore(): Run {
 }
 
 describe('storage groups and stores', () => {
-  it('are made with a server, below its data directory (E-4)', () => {
+  it('are created under the data directory of a new virtual server (E-4)', () => {
     const run = builtRun();
     expect(evsOf(run).storageGroups).toEqual([
       {
@@ -88,7 +88,7 @@ describe('storage groups and stores', () => {
     ]);
   });
 
-  it('are not mounted before somebody mounts them', () => {
+  it('must be mounted manually after they are added', () => {
     const run = builtRun();
     run.do(newGroup);
     run.do(newStore);
@@ -101,7 +101,7 @@ describe('storage groups and stores', () => {
     expect(run.try({ type: 'mountStore', ...second })).toMatchObject({ reason: 'store.alreadyMounted' });
   });
 
-  it('are refused with the reason: names, paths, disks (E-4, E-32)', () => {
+  it('reject duplicate names, invalid paths and disks outside the group (E-4, E-32)', () => {
     const run = withStore();
     const reasonOf = (command: Command) => {
       const verdict = run.try(command);
@@ -123,7 +123,7 @@ describe('storage groups and stores', () => {
     expect(reasonOf({ ...newGroup, node: 'NODE3' } as Command)).toBe('node.unknown');
   });
 
-  it('warn of logs beside the data, and of users who will have no mail (A-37)', () => {
+  it('warn if logs and databases share a disk, or if a dismount would affect users (A-37)', () => {
     const run = withStore();
     const warningsOf = (command: Command) => {
       const verdict = queryCommand(run.world, command);
@@ -136,7 +136,7 @@ describe('storage groups and stores', () => {
     expect(warningsOf({ type: 'dismountStore', ...second })).toEqual([]);
   });
 
-  it('warn of one disk whichever of the two is moved onto that of the other (A-37)', () => {
+  it('also warn when logs are moved to the database disk (A-37)', () => {
     const run = withStore();
     const verdict = queryCommand(run.world, {
       type: 'setStorageGroupPaths',
@@ -149,7 +149,7 @@ describe('storage groups and stores', () => {
     expect(verdict).toMatchObject({ ok: true, warnings: [{ reason: 'storageGroup.logsBesideData' }] });
   });
 
-  it('can be deleted when nothing is in them, and leave their files behind', () => {
+  it('can be deleted only when empty, and leave their files on disk', () => {
     const run = withStore();
     const { store: _store, ...group } = second;
     const reasonOf = (command: Command) => {
@@ -171,7 +171,7 @@ describe('storage groups and stores', () => {
     run.do(newStore);
   });
 
-  it('come back mounted after their files were moved, and only then lie elsewhere', () => {
+  it('switch to the new path and remount only after their files have been moved', () => {
     const run = withStore();
     run.do({ type: 'setStorePath', ...second, database: 'S:\\Data\\sales.edb' });
     expect(problemOf(run, second)).toBe('moving');
@@ -192,7 +192,7 @@ describe('storage groups and stores', () => {
     expect(usersWithoutMail(run.world)).toBe(0);
   });
 
-  it('lose their users for as long as the files of the mailbox store are copied', () => {
+  it('are unavailable to users while their database files are being moved', () => {
     const run = withStore();
     run.do({ type: 'setStorePath', ...first, database: 'S:\\Data\\priv1.edb' });
     expect(usersAffected(run.world, 'evs:EVS1')).toBe(500);
@@ -202,8 +202,8 @@ describe('storage groups and stores', () => {
   });
 });
 
-describe('a move of mailboxes', () => {
-  it('takes one user at a time, without an alarm', () => {
+describe('moving mailboxes', () => {
+  it('affects one user at a time and raises no alert', () => {
     const run = withStore();
     const alarms = eventsOf(run, 'users.lost').length;
     run.do(move({ mailboxes: 30 }));
@@ -218,7 +218,7 @@ describe('a move of mailboxes', () => {
     expect(lastJob(run)?.state).toBe('done');
   });
 
-  it('leaves mailboxes with unreadable items where they are, and takes them when it may skip more', () => {
+  it('leaves mailboxes with corrupt items behind unless the skip limit allows them', () => {
     const run = withStore();
     run.do(move({ skipCorrupt: 0 }));
     run.wait(minutes(170));
@@ -237,7 +237,7 @@ describe('a move of mailboxes', () => {
     expect(eventsOf(run, 'mailboxes.moved').at(-1)?.data).toMatchObject({ moved: left, left: 0 });
   });
 
-  it('puts an outage that strikes meanwhile down to its own cause', () => {
+  it('is not blamed for an unrelated outage that occurs during the move', () => {
     const run = withStore();
     run.do(move());
     run.wait(minutes(5));
@@ -252,7 +252,7 @@ describe('a move of mailboxes', () => {
     expect(mailboxesOf(evsOf(run))).toBe(500);
   });
 
-  it('breaks off when the target is dismounted', () => {
+  it('fails if the target store is dismounted', () => {
     const run = withStore();
     run.do(move());
     run.wait(minutes(5));
@@ -263,7 +263,7 @@ describe('a move of mailboxes', () => {
     expect(storeOf(run, second).store.mailboxes).toBe(15);
   });
 
-  it('is refused where it makes no sense', () => {
+  it('rejects invalid stores, mailbox counts and start times', () => {
     const run = withStore();
     const reasonOf = (more: object) => {
       const verdict = run.try(move(more));
@@ -293,7 +293,7 @@ describe('protocols and monitoring', () => {
   });
   const leftBehind = (run: Run) => eventsOf(run, 'protocol.logLeftBehind').map(({ data }) => data);
 
-  it('leave a log on a local drive behind, and take one on a disk of the group along (E-73)', () => {
+  it('a group move leaves a protocol log behind on a local drive, but not on a shared disk (E-73)', () => {
     const local = withStore();
     local.do(set({ logDirectory: 'C:\\Logs' }));
     local.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
@@ -308,7 +308,7 @@ describe('protocols and monitoring', () => {
     expect(evsOf(shared).protocols).toEqual({ smtp: {} });
   });
 
-  it('refuse what a server has not, and warn (E-73, E-74)', () => {
+  it('unsupported settings are rejected and risky settings trigger warnings (E-73, E-74)', () => {
     const run = withStore();
     expect(run.try(set({ protocol: 'pop3', unassigned: true }))).toMatchObject({
       reason: 'protocol.unknown',
@@ -321,7 +321,7 @@ describe('protocols and monitoring', () => {
     });
   });
 
-  it('show a server whose watched service does not run as critical (E-72)', () => {
+  it('a server is critical while a monitored service is stopped (E-72)', () => {
     const run = withStore();
     const status = () => serverStatus(run.world, evsOf(run));
     expect(status()).toEqual({ state: 'available', stopped: [] });

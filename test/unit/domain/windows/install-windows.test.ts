@@ -14,7 +14,7 @@ import { twoNodeRoom } from '../../../support/worlds.ts';
 
 const all: readonly WindowsEdition[] = ['standard', 'enterprise', 'datacenter', 'web'];
 
-/** The room with nothing on NODE2, and these CDs. */
+/** Returns a setup with the given CDs and no operating system on NODE2. */
 function bareRoom(windowsCds: readonly WindowsEdition[] = all): WorldSetup {
   const setup = twoNodeRoom();
   return {
@@ -57,8 +57,8 @@ const editionFindings = (run: Run) =>
     .map(({ code }) => code)
     .filter((code) => code.startsWith('edition.'));
 
-describe('Windows Setup on a bare server', () => {
-  it('waits on its screen once the server is on, and knows nothing of Windows', () => {
+describe('Windows Setup on a server with no operating system', () => {
+  it('starts at power-on, and Windows commands are rejected', () => {
     const run = started();
     expect(state(run)).toBe('setup');
     expect(run.try({ type: 'shutDownComputer', node: 'NODE2' })).toMatchObject({ reason: 'node.notRunning' });
@@ -67,7 +67,7 @@ describe('Windows Setup on a bare server', () => {
     });
   });
 
-  it('installs the edition of the CD and starts Windows outside of the domain, with DHCP (W-29)', () => {
+  it('installs the selected edition and boots into a workgroup with DHCP (W-29)', () => {
     const run = started();
     run.do(install({ name: 'MAIL2', workgroup: 'LAB' }));
     run.wait(minutes(25) - 1);
@@ -88,12 +88,12 @@ describe('Windows Setup on a bare server', () => {
     });
   });
 
-  it('has only the CDs of the room, and none where the level gives none', () => {
+  it('accepts only the CDs that the level provides', () => {
     expect(started(bareRoom(['standard'])).try(install())).toMatchObject({ reason: 'windows.noCd' });
     expect(started(twoNodeRoom()).try(install())).toMatchObject({ reason: 'windows.noCd' });
   });
 
-  it('minds the names (L-54)', () => {
+  it('validates the computer and workgroup names (L-54)', () => {
     const run = started();
     expect(run.try(install({ name: 'NODE1' }))).toMatchObject({ reason: 'name.taken' });
     expect(run.try(install({ name: 'dc1' }))).toMatchObject({ reason: 'name.taken' });
@@ -108,7 +108,7 @@ describe('Windows Setup on a bare server', () => {
     });
   });
 
-  it('begins again after a loss of power', () => {
+  it('must be restarted after a power loss', () => {
     const run = started();
     run.do(install());
     run.wait(minutes(10));
@@ -130,14 +130,14 @@ describe('editions', () => {
     ['web', ['edition.cannotCluster']],
     ['enterprise', ['edition.fits']],
     ['datacenter', ['edition.fits']],
-  ] as const)('%s (L-1 to L-4)', (edition, findings) => {
+  ] as const)('checks whether the %s edition supports clustering (L-1 to L-4)', (edition, findings) => {
     const run = started();
     run.do(install({ edition }));
     run.wait(minutes(30));
     expect(editionFindings(run)).toEqual(findings);
   });
 
-  it('keeps a node of another edition out of the cluster (L-45)', () => {
+  it('rejects a node whose edition differs from that of the cluster (L-45)', () => {
     const run = started();
     run.do(install({ edition: 'datacenter' }));
     run.wait(minutes(30));
@@ -150,8 +150,8 @@ describe('editions', () => {
   });
 });
 
-describe('installing over a Windows that is there', () => {
-  it('leaves nothing of it, and takes its time again', () => {
+describe('reinstalling Windows', () => {
+  it('erases the existing configuration and takes the full installation time', () => {
     const run = started({ ...twoNodeRoom(), windowsCds: all });
     prepareWindows(run);
     expect(run.try(install())).toMatchObject({ ok: true, warnings: [{ reason: 'windows.replaced' }] });
@@ -163,7 +163,7 @@ describe('installing over a Windows that is there', () => {
     expect(run.world.entities.nic['nic:NODE2/nic1']?.address).toBe('');
   });
 
-  it('is refused on a node of a cluster', () => {
+  it('is rejected on a cluster node', () => {
     const run = started({ ...twoNodeRoom(), windowsCds: all });
     prepareWindows(run);
     buildCluster(run);

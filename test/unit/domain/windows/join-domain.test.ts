@@ -13,7 +13,7 @@ import { twoNodeRoom } from '../../../support/worlds.ts';
 
 const join = (domain = 'corp.example', node = 'NODE2'): Command => ({ type: 'joinDomain', node, domain });
 
-/** The room with NODE2 in no domain. */
+/** Returns a setup in which NODE2 is not a domain member. */
 function outside(): WorldSetup {
   const setup = twoNodeRoom();
   const computers = setup.computers.map((computer) =>
@@ -51,8 +51,8 @@ const errors = (run: Run, kind: 'create' | 'add') =>
     .filter(({ status, children }) => status === 'error' && children.length === 0)
     .map(({ code }) => code);
 
-describe('a computer outside of the domain', () => {
-  it('joins it, and is a member when Windows starts next (L-46)', () => {
+describe('a workgroup computer', () => {
+  it('becomes a domain member after it joins and restarts (L-46)', () => {
     const run = started();
     expect(second(run).domain).toBeNull();
     run.do(join());
@@ -66,7 +66,7 @@ describe('a computer outside of the domain', () => {
     expect(run.world.events.filter(({ type }) => type === 'domain.joined')).toHaveLength(1);
   });
 
-  it('keeps what it joined although its power is lost', () => {
+  it('keeps a pending domain join across a power loss', () => {
     const run = started();
     run.do(join('CORP'));
     run.do({ type: 'holdPowerButton', device: 'NODE2' });
@@ -75,7 +75,7 @@ describe('a computer outside of the domain', () => {
     expect(second(run).domain).toBe('corp.example');
   });
 
-  it('finds a domain by DNS and a controller that answers, or not at all (L-46)', () => {
+  it('requires DNS and a reachable domain controller to join (L-46)', () => {
     const bare = started(false);
     expect(bare.try(join())).toMatchObject({ reason: 'directory.unreachable' });
     const run = started();
@@ -88,7 +88,7 @@ describe('a computer outside of the domain', () => {
     expect(run.try(join())).toMatchObject({ reason: 'node.notRunning' });
   });
 
-  it('becomes no node before it is a member: neither by New Server Cluster nor by Add Nodes (L-46)', () => {
+  it('is rejected by the New Server Cluster and Add Nodes wizards until it is a domain member (L-46)', () => {
     const run = started();
     expect(errors(run, 'create')).toEqual(['domain.differs']);
     expect(() => buildCluster(run)).toThrow('analysis.failed'); // NODE1 forms the cluster, NODE2 cannot be added
@@ -102,7 +102,7 @@ describe('a computer outside of the domain', () => {
     run.do(add);
   });
 
-  it('gets no Exchange (L-46)', () => {
+  it('cannot run Exchange Setup (L-46)', () => {
     const install: Command = {
       type: 'installExchange',
       node: 'NODE2',

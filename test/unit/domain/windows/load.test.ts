@@ -23,14 +23,14 @@ const imagesOn = (world: World, node: string) =>
   runningProcesses(world, nodeIn(world, node)).map(({ image }) => image);
 const one = (world: World, node: string, image: string): Process => {
   const found = runningProcesses(world, nodeIn(world, node)).find((process) => process.image === image);
-  if (found === undefined) throw new Error(`${node} runs no ${image}.`);
+  if (found === undefined) throw new Error(`${image} is not running on ${node}.`);
   return found;
 };
 const cpuOf = (world: World, node: string) => computerLoad(world, nodeIn(world, node)).cpuPercent;
 const usersOn = (world: World, node: string) =>
   connectedHere(world, nodeIn(world, node).id).map(({ name, connected, users }) => [name, connected, users]);
 
-/** The world with rows changed behind the engine's back, for pure selectors. */
+/** Patches a resource directly, bypassing the engine. Use the result only with pure selectors. */
 function changeResource(world: World, name: string, fields: Partial<Resource>): World {
   const row = resourceNamed(world, name);
   if (row === undefined) throw new Error(`There is no ${name}.`);
@@ -55,14 +55,14 @@ function withUsers(world: World, users: number): World {
 
 const STORE = 'Exchange Information Store Instance - (EVS1)';
 
-describe('the processes of a server', () => {
-  it('are none while Windows does not run', () => {
+describe('the process list', () => {
+  it('is empty while Windows is not running', () => {
     const { world } = new Run(twoNodeRoom());
     const load = computerLoad(world, nodeIn(world, 'NODE1'));
     expect(load).toMatchObject({ processes: [], cpuPercent: 0, memory: { commitTotal: 0 } });
   });
 
-  it('are those of Windows before there is a cluster', () => {
+  it('contains only Windows processes before a cluster is created', () => {
     const { world } = readyRun();
     const images = imagesOn(world, 'NODE1');
     expect(images).toEqual(
@@ -72,7 +72,7 @@ describe('the processes of a server', () => {
       expect(images).not.toContain(image);
   });
 
-  it('run the web server only where its components are installed', () => {
+  it('includes IIS only if its components are installed', () => {
     const { world } = readyRun();
     expect(imagesOn(world, 'NODE1')).toContain('inetinfo.exe');
     expect(imagesOn(changeNode(world, 'NODE1', { windowsComponents: [] }), 'NODE1')).not.toContain(
@@ -80,7 +80,7 @@ describe('the processes of a server', () => {
     );
   });
 
-  it('run DTC outside a cluster, and in one where its resource is online', () => {
+  it('includes MSDTC on a standalone server, or on the node where its resource is online', () => {
     expect(imagesOn(readyRun().world, 'NODE1')).toContain('msdtc.exe');
     expect(imagesOn(clusterRun().world, 'NODE1')).not.toContain('msdtc.exe');
     const { world } = builtRun();
@@ -88,13 +88,13 @@ describe('the processes of a server', () => {
     expect(imagesOn(world, 'NODE2')).not.toContain('msdtc.exe');
   });
 
-  it('run Exchange on the node that has the virtual server, and not on the other', () => {
+  it('includes Exchange only on the node that hosts the virtual server', () => {
     const { world } = builtRun();
     expect(imagesOn(world, 'NODE1')).toEqual(expect.arrayContaining(exchange));
     for (const image of exchange) expect(imagesOn(world, 'NODE2')).not.toContain(image);
   });
 
-  it('have numbers that are all different and stay the same', () => {
+  it('has unique, stable process IDs', () => {
     const { world } = builtRun();
     for (const node of ['NODE1', 'NODE2']) {
       const processes = runningProcesses(world, nodeIn(world, node));
@@ -107,7 +107,7 @@ describe('the processes of a server', () => {
     expect(one(world, 'NODE1', 'lsass.exe').pid).toBe(one(readyRun().world, 'NODE1', 'lsass.exe').pid);
   });
 
-  it('add up to all processors', () => {
+  it('has CPU percentages that add up to 100', () => {
     const { world } = builtRun();
     for (const node of ['NODE1', 'NODE2']) {
       const processes = runningProcesses(world, nodeIn(world, node));
@@ -117,13 +117,13 @@ describe('the processes of a server', () => {
 });
 
 describe('the Cluster service and its Resource Monitors', () => {
-  it('run under the account of the cluster, one monitor for all', () => {
+  it('run under the Cluster service account, with one shared monitor by default', () => {
     const { world } = clusterRun();
     expect(one(world, 'NODE1', 'clussvc.exe')).toMatchObject({ user: 'cluster', owner: 'cluster' });
     expect(imagesOn(world, 'NODE1').filter((image) => image === 'resrcmon.exe')).toHaveLength(1);
   });
 
-  it('have one monitor more for each resource that was started in its own', () => {
+  it('include an extra process for each resource that was started in a separate monitor', () => {
     const { world } = builtRun();
     const apart = changeResource(world, STORE, { ownMonitor: true });
     const asked = changeResource(world, STORE, { separateMonitor: true });
@@ -133,7 +133,7 @@ describe('the Cluster service and its Resource Monitors', () => {
     expect(monitors(asked, 'NODE1')).toBe(1);
   });
 
-  it('are gone when the service has stopped, and work hard while it starts', () => {
+  it('exit when the service stops, and use more CPU while it starts', () => {
     const run = clusterRun();
     run.do({ type: 'stopClusterService', node: 'NODE2' });
     run.wait(minutes(1));
@@ -145,7 +145,7 @@ describe('the Cluster service and its Resource Monitors', () => {
     expect(imagesOn(run.world, 'NODE2')).not.toContain('resrcmon.exe');
   });
 
-  it('are still there while the service hangs, and do nothing', () => {
+  it('remain listed but idle while the service is hung', () => {
     const run = clusterRun();
     run.do({ type: 'injectFault', fault: 'serviceHang', target: { kind: 'node', node: 'NODE2' } });
     run.wait(seconds(1));
@@ -154,21 +154,21 @@ describe('the Cluster service and its Resource Monitors', () => {
   });
 });
 
-describe('the load of a server', () => {
-  it('is 40 % with as many users as an Active/Active node may have (L-10, L-11)', () => {
+describe('server load', () => {
+  it('is 40% CPU at the active/active user limit (L-10, L-11)', () => {
     const { world } = builtRun();
     expect(cpuOf(withUsers(world, loadModel.connectionLimit), 'NODE1')).toBe(40);
     expect(cpuOf(withUsers(world, 0), 'NODE1')).toBe(2);
   });
 
-  it('never exceeds all processors', () => {
+  it('never exceeds 100% CPU', () => {
     const { world } = builtRun();
     const busy = runningProcesses(withUsers(world, 50_000), nodeIn(world, 'NODE1'));
     expect(cpuOf(withUsers(world, 50_000), 'NODE1')).toBe(100);
     expect(busy.every(({ cpuPercent }) => cpuPercent >= 0 && cpuPercent <= 100)).toBe(true);
   });
 
-  it('passes to the survivor with the users, after the peak of the start', () => {
+  it('shifts to the surviving node on failover, with a spike during recovery', () => {
     const run = builtRun();
     const before = { cpu: cpuOf(run.world, 'NODE2'), memory: commitOf(run.world, 'NODE2') };
     expect(usersOn(run.world, 'NODE1')).toEqual([['EVS1', 500, 500]]);
@@ -187,7 +187,7 @@ describe('the load of a server', () => {
     expect(computerLoad(run.world, nodeIn(run.world, 'NODE1')).processes).toEqual([]);
   });
 
-  it('counts only users who have their mailboxes open', () => {
+  it('counts only connected users', () => {
     const run = builtRun();
     run.do({ type: 'offlineResource', resource: STORE });
     run.wait(minutes(5));
@@ -196,7 +196,7 @@ describe('the load of a server', () => {
     expect(imagesOn(run.world, 'NODE1')).toContain('mad.exe');
   });
 
-  it('shows a store that hangs by doing nothing, and one that crashed by its absence', () => {
+  it('shows a hung store as idle and omits a crashed store', () => {
     const { world } = builtRun();
     const hung = changeResource(world, STORE, { ailment: { kind: 'hung', since: world.now } });
     expect(one(hung, 'NODE1', 'store.exe').cpuPercent).toBe(0);
@@ -219,7 +219,7 @@ describe('the load of a server', () => {
     expect(imagesOn(run.world, 'NODE1')).toContain('exmgmt.exe');
   });
 
-  it('leaves the world as it is', () => {
+  it('is computed without modifying the world', () => {
     const { world } = builtRun();
     const copy = structuredClone(world);
     computerLoad(world, nodeIn(world, 'NODE1'));
@@ -230,7 +230,7 @@ describe('the load of a server', () => {
 
 const commitOf = (world: World, node: string) => computerLoad(world, nodeIn(world, node)).memory.commitTotal;
 
-describe('the connections of a server', () => {
+describe('network utilization', () => {
   const loads = (world: World, node: string) =>
     connectionLoads(world, nodeIn(world, node)).map(({ name, state, speedMbps, utilisationPercent }) => [
       name,
@@ -239,7 +239,7 @@ describe('the connections of a server', () => {
       utilisationPercent,
     ]);
 
-  it('carry mail on the public one and heartbeats on both', () => {
+  it('includes mail on the public connection and heartbeats on both connections', () => {
     const { world } = builtRun();
     expect(loads(world, 'NODE1')).toEqual([
       ['Public', 'operational', 100, 10.01],
@@ -251,7 +251,7 @@ describe('the connections of a server', () => {
     ]);
   });
 
-  it('carry nothing without a link', () => {
+  it('is zero when the link is down', () => {
     const run = builtRun();
     run.do({ type: 'disconnectCable', port: 'NODE1/nic2' });
     expect(loads(run.world, 'NODE1')[1]).toEqual(['Private', 'unplugged', null, 0]);
@@ -259,7 +259,7 @@ describe('the connections of a server', () => {
     expect(loads(run.world, 'NODE1')[0]).toEqual(['Public', 'unplugged', null, 0]);
   });
 
-  it('carry nothing outside a cluster', () => {
+  it('is zero on a server that is not clustered', () => {
     const { world } = readyRun();
     expect(loads(world, 'NODE1').map(([, , , utilisation]) => utilisation)).toEqual([0, 0]);
     const bare = new Run({ ...twoNodeRoom(), deadlineMs: hours(1_000) });

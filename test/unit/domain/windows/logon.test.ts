@@ -35,8 +35,8 @@ const reason = (command: Command) => {
   return verdict.ok ? null : verdict.reason;
 };
 
-describe('who is logged on at a server', () => {
-  it('is the Administrator of the domain, until that one logs off', () => {
+describe('interactive logon', () => {
+  it('starts with the domain Administrator logged on until they log off', () => {
     expect(loggedOnUser(node())).toBe('Administrator');
     expect(reason(on('Administrator', 'Passw0rd!'))).toBe('logon.alreadyLoggedOn');
     run.do(off());
@@ -45,7 +45,7 @@ describe('who is logged on at a server', () => {
     expect(reason(off())).toBe('logon.nobody');
   });
 
-  it('gets in with name and password, however the name is written', () => {
+  it('accepts a plain user name, a domain-qualified name or a UPN', () => {
     run.do(ada());
     for (const account of ['ada', 'CORP\\Ada', 'ada@corp.example']) {
       run.do(off());
@@ -54,7 +54,7 @@ describe('who is logged on at a server', () => {
     }
   });
 
-  it('is told the same of a wrong name as of a wrong password', () => {
+  it('reports the same error for an unknown name and an incorrect password', () => {
     run.do(off());
     expect(reason(on('nobody', 'Passw0rd!'))).toBe('logon.failed');
     expect(reason(on('Administrator', 'passw0rd!'))).toBe('logon.failed');
@@ -62,7 +62,7 @@ describe('who is logged on at a server', () => {
     expect(reason(on(' ', 'Passw0rd!'))).toBe('name.empty');
   });
 
-  it('changes a password that has to be changed, which stops a Cluster service that uses it (F-25)', () => {
+  it("enforces a required password change, which invalidates the Cluster service's stored password (F-25)", () => {
     run.do({ type: 'setUserProperties', name: 'clussvc', mustChangePassword: true });
     run.do(off());
     const command = on('clussvc', 'Str0ng!pass') as Extract<Command, { type: 'logOn' }>;
@@ -78,7 +78,7 @@ describe('who is logged on at a server', () => {
     expect(node('NODE1').servicePasswordStale).toBe(true);
   });
 
-  it('waits at the screen after a restart, but only where somebody has logged off before', () => {
+  it('is required after a restart only if a user has previously logged off', () => {
     run.do(off());
     run.do(on('Administrator', 'Passw0rd!'));
     run.do({ type: 'restartComputer', node: 'NODE2' });
@@ -88,7 +88,7 @@ describe('who is logged on at a server', () => {
     expect(loggedOnUser(node('NODE1'))).toBe('Administrator');
   });
 
-  it('needs a domain controller for the first time at a computer only', () => {
+  it("requires a domain controller only for a user's first logon to a computer", () => {
     run.do(ada());
     run.do(off());
     run.do({ type: 'injectFault', fault: 'switch', target: { kind: 'device', device: 'DC1' } });
@@ -103,7 +103,7 @@ describe('who is logged on at a server', () => {
     run.do(on('ada', 'Heart-8eat'));
   });
 
-  it('is the Administrator of the computer itself where there is no domain yet', () => {
+  it('uses the local Administrator on a workgroup computer', () => {
     const setup = twoNodeRoom();
     run = new Run({
       ...setup,
@@ -118,7 +118,7 @@ describe('who is logged on at a server', () => {
     expect(loggedOnUser(node())).toBe('NODE2\\Administrator');
   });
 
-  it('has no one to log on at a server that is off, and no way off while a wizard works there', () => {
+  it('is unavailable on a server that is off, and rejects logoff while a job is running', () => {
     run.do({ type: 'prepareDomain', node: 'NODE1' });
     expect(reason(off('NODE1'))).toBe('job.running');
     run.do({ type: 'holdPowerButton', device: 'NODE2' });

@@ -36,7 +36,7 @@ const mount: Command = {
 const score = (world: World) => scoreReport(world, { horizonMs: hours(24), floorUserMs: 1e9 });
 const firstStore = ({ world }: Run) => evsNamed(world, 'EVS1')?.storageGroups[0]?.stores[0];
 
-/** The built room with the disk of the databases taken out of the cluster: Windows may do with it what it is told. */
+/** Removes the database disk from the cluster so that Windows can modify it. */
 function diskGivenUp(): Run {
   const run = builtRun();
   run.do({ type: 'offlineGroup', group: 'EVS1' });
@@ -63,8 +63,8 @@ const destroyers: readonly (readonly [string, Command])[] = [
   ],
 ];
 
-describe('the volume of the databases', () => {
-  it.each(destroyers)('takes the mail along when it is %s, and that is told once', (_how, command) => {
+describe('the database volume', () => {
+  it.each(destroyers)('reports mail loss exactly once when it is %s', (_how, command) => {
     const run = diskGivenUp();
     expect(score(run.world).dataLoss).toBe(false);
     run.do(command);
@@ -74,14 +74,14 @@ describe('the volume of the databases', () => {
     expect(told).toMatchObject([{ data: { evs: 'EVS1', mailboxes: evsNamed(run.world, 'EVS1')?.users } }]);
   });
 
-  it('takes nothing along when it comes back as it was', () => {
+  it('loses no data if it is returned to the cluster unchanged', () => {
     const run = diskGivenUp();
     built(run);
     expect(usersWithoutMail(run.world)).toBe(0);
     expect(score(run.world).dataLoss).toBe(false);
   });
 
-  it('leaves a store that is not mounted, until somebody makes it empty files', () => {
+  it('leaves the store dismounted after a format, until it is mounted with an empty database', () => {
     const run = diskGivenUp();
     run.do({ type: 'formatVolume', node: 'NODE1', disk: 2, fileSystem: 'NTFS', label: 'Data', letter: 'S' });
     run.wait(minutes(2));
@@ -98,7 +98,7 @@ describe('the volume of the databases', () => {
     expect(score(run.world).dataLoss).toBe(true);
   });
 
-  it('costs the better medals', () => {
+  it('limits the medal to bronze if it is deleted', () => {
     const run = diskGivenUp();
     const won = (world: World): World => ({ ...world, goal: { ...world.goal, outcome: 'won' } });
     expect(score(won(run.world)).medal).toBe('gold');
@@ -107,7 +107,7 @@ describe('the volume of the databases', () => {
   });
 });
 
-it('has no availability to tell of before anybody has had mail', () => {
+it('reports no availability until users have been served', () => {
   const { world } = builtRun();
   expect(score(world).served).toBe(true);
   expect(score({ ...world, entities: { ...world.entities, evs: {} } }).served).toBe(false);

@@ -13,7 +13,6 @@ import { buildCluster, prepareWindows, switchOn, wiring } from '../../../support
 import { Run } from '../../../support/run.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-/** The room with a third disk. */
 function threeDisks(): WorldSetup {
   const setup = twoNodeRoom();
   return { ...setup, disks: [...setup.disks, { array: 'ARRAY1', number: 3, sizeMb: 51_200 }] };
@@ -30,7 +29,7 @@ const format = (mountPath: string): Command => ({
 });
 const mount = (path: string): Command => ({ type: 'addMountPoint', ...on, path });
 
-/** Q and S are there; disk 3 has a signature. */
+/** Creates drives Q and S and initializes disk 3. */
 function prepared(): Run {
   const run = new Run(threeDisks());
   for (const command of wiring) run.do(command);
@@ -40,7 +39,7 @@ function prepared(): Run {
   return run;
 }
 
-/** The cluster stands; disk 3 is mounted in S:\Logs and has a group of its own. */
+/** Builds a cluster in which disk 3 is mounted at S:\Logs and has its own group. */
 function clustered(): Run {
   const run = prepared();
   run.do(format('S:\\Logs'));
@@ -61,7 +60,7 @@ const state = (run: Run, name: string) => {
   return resource === undefined ? null : resourceState(run.world, resource.id);
 };
 
-describe('a volume in a folder (L-14)', () => {
+describe('a volume mount point (L-14)', () => {
   it('needs no drive letter', () => {
     const run = prepared();
     run.do(format('S:\\Logs'));
@@ -70,7 +69,7 @@ describe('a volume in a folder (L-14)', () => {
     expect(volumeName(run.world, third(run))).toBe('S:\\Logs');
   });
 
-  it('goes into a folder of another shared NTFS volume, and into none that is taken', () => {
+  it('requires an unused folder on another shared NTFS volume', () => {
     const run = prepared();
     const refused = (path: string) => {
       const verdict = run.try(mount(path));
@@ -90,7 +89,7 @@ describe('a volume in a folder (L-14)', () => {
     });
   });
 
-  it('is mounted nowhere any more when its host is deleted', () => {
+  it('is removed when its host volume is deleted', () => {
     const run = prepared();
     run.do(format('S:\\Logs'));
     run.wait(minutes(1));
@@ -102,14 +101,14 @@ describe('a volume in a folder (L-14)', () => {
 });
 
 describe('a mount point in a cluster (L-15)', () => {
-  it('is not valid as long as its disk is in a group of its own, and the log says so', () => {
+  it('is logged as invalid if its disk is in a different group from the host disk', () => {
     const run = clustered();
     expect(state(run, 'Disk 3')).toBe('Online');
     expect(problem(run)).toBe('otherGroup');
     expect(invalid(run)).toMatchObject([{ source: 'ClusSvc', level: 'error' }]);
   });
 
-  it('is in order in the group of its host, with a dependency', () => {
+  it('is valid if its disk is in the same group as the host disk and depends on it', () => {
     const run = clustered();
     const group = run.world.entities.group[resourceNamed(run.world, 'Disk S:')?.group ?? 'grp:']?.name ?? '';
     run.do({ type: 'offlineResource', resource: 'Disk 3' });

@@ -34,25 +34,25 @@ function change(world: World, id: NicId, fields: Partial<Nic>): World {
 
 const reach = (world: World, a: NicId, b: NicId) => nicsReachEachOther(world, nic(world, a), nic(world, b));
 
-describe('who hears whom', () => {
-  it('needs one wire and one subnet', () => {
+describe('connectivity between adapters', () => {
+  it('requires the same LAN segment and subnet', () => {
     expect(reach(built, 'nic:NODE1/nic1', 'nic:NODE2/nic1')).toBe(true);
     expect(reach(built, 'nic:NODE1/nic2', 'nic:NODE2/nic2')).toBe(true);
     expect(reach(built, 'nic:NODE1/nic1', 'nic:NODE2/nic2')).toBe(false);
     const elsewhere = change(built, 'nic:NODE2/nic2', { address: '10.10.11.12' });
     expect(reach(elsewhere, 'nic:NODE1/nic2', 'nic:NODE2/nic2')).toBe(false);
     const narrow = change(built, 'nic:NODE2/nic1', { address: '10.1.9.12', mask: '255.255.255.0' });
-    expect(reach(narrow, 'nic:NODE1/nic1', 'nic:NODE2/nic1')).toBe(false); // one side thinks that the other is remote
+    expect(reach(narrow, 'nic:NODE1/nic1', 'nic:NODE2/nic1')).toBe(false); // one side treats the other as remote
   });
 
-  it('needs an address of one’s own: the later row loses a conflict', () => {
+  it('requires a unique address, and the later adapter loses a conflict', () => {
     const twice = change(built, 'nic:NODE2/nic1', { address: '10.1.0.11' });
     expect(reach(twice, 'nic:NODE1/nic1', 'nic:NODE2/nic1')).toBe(false);
     expect(reachesUsers(twice, nic(twice, 'nic:NODE1/nic1'))).toBe(true);
     expect(reachesUsers(twice, nic(twice, 'nic:NODE2/nic1'))).toBe(false);
   });
 
-  it('needs Windows: one that boots has links only, one that shuts down still answers', () => {
+  it('is available while Windows shuts down, but not while it boots', () => {
     const run = room();
     run.do({ type: 'restartComputer', node: 'NODE2' });
     expect(reach(run.world, 'nic:NODE1/nic1', 'nic:NODE2/nic1')).toBe(true);
@@ -61,8 +61,8 @@ describe('who hears whom', () => {
   });
 });
 
-describe('the directory', () => {
-  it('is found by DNS over a connection that leads there', () => {
+describe('Active Directory', () => {
+  it('requires DNS and a network path to the domain controller', () => {
     expect(reachesDirectory(built, 'node:NODE1')).toBe(true);
     expect(reachesDirectory(change(built, 'nic:NODE1/nic1', { dns: [] }), 'node:NODE1')).toBe(false);
     expect(reachesDirectory(change(built, 'nic:NODE1/nic1', { address: '' }), 'node:NODE1')).toBe(false);
@@ -71,15 +71,15 @@ describe('the directory', () => {
     expect(reachesDirectory(run.world, 'node:NODE1')).toBe(false);
   });
 
-  it('is gone with its machine', () => {
+  it('is unreachable when the domain controller loses power', () => {
     const run = room();
     run.do({ type: 'disconnectCable', port: 'DC1/psu1' });
     expect(reachesDirectory(run.world, 'node:NODE1')).toBe(false);
   });
 });
 
-describe('the users', () => {
-  it('come through the uplink into the public subnet', () => {
+describe('clients', () => {
+  it('connect to the public subnet through the uplink', () => {
     expect(reachesUsers(built, nic(built, 'nic:NODE1/nic1'))).toBe(true);
     expect(reachesUsers(built, nic(built, 'nic:NODE1/nic2'))).toBe(false);
     const wrong = change(built, 'nic:NODE1/nic1', { address: '10.10.10.99', mask: '255.255.255.0' });

@@ -29,13 +29,14 @@ const cluster = {
   ...host('WEB1', 1),
 };
 
-/** Level 20 with the address of the second server set. */
+/** Starts level 20 and assigns WEB2 its IP address. */
 function room(): Session {
   const level = levelCalled('20-glass-doors');
   const session = createSession({ level, seed: 3 });
   session.advanceTo(ms(minutes(1)));
   const first = level.reference[0]?.command;
-  if (first === undefined || !session.submit(first).ok) throw new Error('no address for WEB2');
+  if (first === undefined || !session.submit(first).ok)
+    throw new Error('Failed to assign an address to WEB2.');
   return session;
 }
 
@@ -51,7 +52,7 @@ const states = (session: Session) => {
 };
 const share = (session: Session) => lostWebShare(session.frame().world);
 
-/** Both servers in the cluster, converged. */
+/** Returns a converged NLB cluster that contains both servers. */
 function balanced(): Session {
   const session = room();
   does(session, cluster);
@@ -62,7 +63,7 @@ function balanced(): Session {
 }
 
 describe('network load balancing', () => {
-  test('a new host takes its share when the hosts have agreed (B-8)', () => {
+  test('a new host starts handling traffic after convergence (B-8)', () => {
     const session = room();
     does(session, cluster);
     expect([states(session), share(session)]).toEqual([['converging'], { lost: 1, of: 1 }]);
@@ -70,7 +71,7 @@ describe('network load balancing', () => {
     expect([states(session), share(session)]).toEqual([['converged'], { lost: 0, of: 1 }]);
   });
 
-  test('a silent host is given up after five heartbeats, and ten seconds later the others have its share (B-3, B-4, B-10)', () => {
+  test('a failed host is dropped after five missed heartbeats and its traffic is redistributed in about ten seconds (B-3, B-4, B-10)', () => {
     const session = balanced();
     does(session, { type: 'holdPowerButton', device: 'WEB1' });
     expect([states(session)[0], share(session)]).toEqual(['unreachable', { lost: 1, of: 2 }]);
@@ -82,7 +83,7 @@ describe('network load balancing', () => {
     expect(share(session)).toEqual({ lost: 0, of: 1 });
   });
 
-  test('a cable that is back before five heartbeats are missed changes nothing', () => {
+  test('a link outage shorter than five heartbeats does not trigger convergence', () => {
     const session = balanced();
     does(session, { type: 'disconnectCable', port: 'WEB2/nic1' });
     pass(session, seconds(2));
@@ -91,7 +92,7 @@ describe('network load balancing', () => {
     expect([session.frame().world.nlb?.phase, share(session)]).toEqual(['converged', { lost: 0, of: 2 }]);
   });
 
-  test('stop drops connections at once, drainstop lets them finish (B-23, B-24)', () => {
+  test('stop drops connections immediately, whereas drainstop lets them finish (B-23, B-24)', () => {
     const stopped = balanced();
     does(stopped, { type: 'controlNlbHost', node: 'WEB1', action: 'stop' });
     expect(share(stopped)).toEqual({ lost: 1, of: 2 });
@@ -102,7 +103,7 @@ describe('network load balancing', () => {
     expect([states(drained)[0], share(drained)]).toEqual(['stopped', { lost: 0, of: 1 }]);
   });
 
-  test('who is suspended hears nothing but Resume, and is then stopped (B-25)', () => {
+  test('a suspended host accepts only Resume, which leaves it stopped (B-25)', () => {
     const session = balanced();
     does(session, { type: 'controlNlbHost', node: 'WEB2', action: 'suspend' });
     refuses(session, { type: 'controlNlbHost', node: 'WEB2', action: 'start' }, 'nlb.suspended');
@@ -112,7 +113,7 @@ describe('network load balancing', () => {
     does(session, { type: 'controlNlbHost', node: 'WEB2', action: 'start' });
   });
 
-  test('what a host does when Windows starts is its initial state (B-19)', () => {
+  test('a host returns to its initial state when Windows starts (B-19)', () => {
     const session = room();
     does(session, cluster);
     does(session, { type: 'addNlbHost', ...host('WEB2', 2, 'stopped') });
@@ -125,7 +126,7 @@ describe('network load balancing', () => {
     expect(states(session)[1]).toBe('stopped');
   });
 
-  test('rules decide who answers a port (B-12, B-14)', () => {
+  test('port rules determine which hosts handle a port (B-12, B-14)', () => {
     const session = balanced();
     const ask = () => {
       const { nlb } = session.frame().world;
@@ -145,7 +146,7 @@ describe('network load balancing', () => {
     expect(ask()).toEqual(['WEB1']);
   });
 
-  test('what cannot be is refused with its reason (L-58, L-59, B-11, B-16)', () => {
+  test('invalid configurations are rejected with a specific reason (L-58, L-59, B-11, B-16)', () => {
     const session = room();
     refuses(session, { ...cluster, name: 'mail' }, 'nlb.nameNotFull');
     refuses(session, { ...cluster, address: '10.1.0.51' }, 'address.taken');
@@ -163,7 +164,7 @@ describe('network load balancing', () => {
     refuses(session, { type: 'addNode', node: 'WEB1', password: 'Heart-8eat' }, 'nlb.onThisComputer');
   });
 
-  test('load weights split what all answer, handling priorities choose the one (B-13, B-14)', () => {
+  test('load weights apply to multiple-host rules and handling priorities to single-host rules (B-13, B-14)', () => {
     const session = balanced();
     const rule = { ...defaultPortRule, from: 443, to: 443, protocol: 'tcp' as const };
     const parts = () => {
@@ -192,7 +193,7 @@ describe('network load balancing', () => {
     );
   });
 
-  test('a host with rules of its own keeps all from agreeing, and the map as it was (B-9)', () => {
+  test('mismatched port rules prevent convergence and leave the traffic distribution unchanged (B-9)', () => {
     const session = balanced();
     does(session, { type: 'setNlbPortRules', node: 'WEB2', rules: [] });
     pass(session, minutes(5));
@@ -202,7 +203,7 @@ describe('network load balancing', () => {
     expect(states(session)).toEqual(['converged', 'converged']);
   });
 
-  test('ports of a host are closed and opened rule by rule (B-26)', () => {
+  test("a host's ports can be drained and enabled per rule (B-26)", () => {
     const session = balanced();
     const port = (action: NlbPortAction, at: number | 'all') =>
       ({ type: 'controlNlbPort', node: 'WEB1', action, port: at }) as const;
@@ -213,7 +214,7 @@ describe('network load balancing', () => {
     expect(share(session)).toEqual({ lost: 0, of: 2 });
   });
 
-  test('a web service that hangs keeps its share until Windows starts anew (B-21)', () => {
+  test('a host with a hung web service keeps receiving traffic, which fails until Windows restarts (B-21)', () => {
     const session = balanced();
     does(session, { type: 'injectFault', fault: 'webHang', target: { kind: 'node', node: 'WEB1' } });
     pass(session, minutes(5));
@@ -223,7 +224,7 @@ describe('network load balancing', () => {
     expect([states(session)[0], share(session)]).toEqual(['converged', { lost: 0, of: 2 }]);
   });
 
-  test('with its last host the cluster is gone', () => {
+  test('deleting the last host deletes the cluster', () => {
     const session = balanced();
     does(session, { type: 'deleteNlbHost', node: 'WEB1' });
     pass(session, seconds(6));

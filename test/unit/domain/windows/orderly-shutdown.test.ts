@@ -4,8 +4,8 @@ import { minutes } from '#kernel';
 import { builtRoom } from '../../../support/building.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-describe('an orderly shutdown of the owner', () => {
-  it('moves the mail over while the node is still heard: no regroup, no lost quorum, no failover', () => {
+describe('a clean shutdown of the owner node', () => {
+  it('moves the virtual server first, with no regroup, quorum loss or failover', () => {
     const run = builtRoom(twoNodeRoom());
     const before = run.world.events.length;
     run.do({ type: 'shutDownComputer', node: 'NODE1' });

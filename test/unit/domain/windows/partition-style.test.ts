@@ -23,14 +23,14 @@ function format(run: Run): void {
 }
 
 describe('a disk with a GUID partition table (L-33)', () => {
-  it('is no disk for a cluster, formatted or not', () => {
+  it('cannot be a cluster disk, even when formatted', () => {
     const run = started();
     expect(run.world.entities.disk['disk:2']).toMatchObject({ initialised: true, gpt: true });
     format(run);
     expect(suitableQuorumDisks(run.world, ['NODE1'])).toEqual([]);
   });
 
-  it('gets an MBR while it is empty', () => {
+  it('can be converted to MBR only when empty', () => {
     const run = started();
     format(run);
     expect(run.try(toMbr)).toMatchObject({ reason: 'disk.stillHasVolume' });

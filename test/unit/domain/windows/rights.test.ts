@@ -53,7 +53,7 @@ const restartService = () => {
   run.wait(minutes(5));
 };
 
-/** The room with Windows ready and nothing built. */
+/** Returns a run with Windows configured but no cluster. */
 function unbuilt(prepared = true): Run {
   const setup = twoNodeRoom();
   const directory = { ...setup.directory, forestPrepared: prepared, domainPrepared: prepared };
@@ -64,12 +64,12 @@ function unbuilt(prepared = true): Run {
   return bare;
 }
 
-describe('the account of the Cluster service on its nodes', () => {
+describe('the Cluster service account on a node', () => {
   beforeEach(() => {
     run = builtRun();
   });
 
-  it('was made an administrator with the rights of the service by the wizards (L-47, L-48)', () => {
+  it('is made a local administrator and granted its user rights by the wizards (L-47, L-48)', () => {
     for (const name of ['NODE1', 'NODE2']) {
       expect(localAdministrators(run.world, node(name))).toEqual([
         `${name}\\Administrator`,
@@ -83,7 +83,7 @@ describe('the account of the Cluster service on its nodes', () => {
     expect(holdersOfRight(run.world, node(), 'debugPrograms')).toEqual(['Administrators']);
   });
 
-  it('starts nothing any more without the right to log on as a service, and what runs goes on (F-26)', () => {
+  it('needs "Log on as a service" to start the service, but not to keep it running (F-26)', () => {
     run.do(right('logOnAsService', false));
     expect(reason(right('logOnAsService', false))).toBe('right.alreadySo');
     run.wait(minutes(5));
@@ -98,7 +98,7 @@ describe('the account of the Cluster service on its nodes', () => {
     expect(service()).toBe('up');
   });
 
-  it('keeps a right that the administrators have as well', () => {
+  it('inherits rights from the Administrators group', () => {
     run.do(right('backUpFiles', false));
     expect(missingServiceRights(run.world, node())).toEqual([]);
     run.do(right('backUpFiles', false, 'Administrators'));
@@ -107,7 +107,7 @@ describe('the account of the Cluster service on its nodes', () => {
     expect(service()).not.toBe('up');
   });
 
-  it('must stay an administrator of the node (L-47)', () => {
+  it('must remain a local administrator (L-47)', () => {
     run.do({ type: 'removeFromGroup', group: 'Administrators', account: 'CORP\\clussvc', node: 'NODE2' });
     restartService();
     expect(service()).not.toBe('up');
@@ -118,7 +118,7 @@ describe('the account of the Cluster service on its nodes', () => {
     expect(service()).toBe('up');
   });
 
-  it('brings no network name online where it may not act as part of the system, from its next start on (F-26)', () => {
+  it('needs "Act as part of the operating system" at service startup to bring a Network Name online (F-26)', () => {
     run.do(right('actAsSystem', false));
     run.do({ type: 'moveGroup', group: 'Cluster Group', to: 'NODE2' });
     run.wait(minutes(2));
@@ -142,7 +142,7 @@ describe('the account of the Cluster service on its nodes', () => {
     expect(run.world.entities.group[name.group]?.owner).toBe('node:NODE2');
   });
 
-  it('gets back what it lacks when a node is added anew', () => {
+  it('regains its missing rights when the node is added again', () => {
     run.do(right('logOnAsService', false));
     run.do({ type: 'removeFromGroup', group: 'Administrators', account: 'clussvc', node: 'NODE2' });
     run.do({ type: 'stopClusterService', node: 'NODE2' });
@@ -155,13 +155,13 @@ describe('the account of the Cluster service on its nodes', () => {
   });
 });
 
-describe('groups and rights', () => {
+describe('group memberships and user rights', () => {
   beforeEach(() => {
     run = builtRun();
     run.do(ada);
   });
 
-  it('are changed by administrators only', () => {
+  it('can be changed only by administrators', () => {
     become('ada', 'Heart-8eat', 'NODE2');
     expect(reason(right('debugPrograms', true, 'ada'))).toBe('logon.notLocalAdministrator');
     const add = { type: 'addToGroup', account: 'ada' } as const;
@@ -172,7 +172,7 @@ describe('groups and rights', () => {
     expect(reason(right('debugPrograms', true, 'ada'))).toBeNull();
   });
 
-  it('know who is in and who is not', () => {
+  it('reject redundant changes, unknown names and the removal of required members', () => {
     const change = (type: 'addToGroup' | 'removeFromGroup', group: string, account: string, name?: string) =>
       reason({ type, group, account, ...(name === undefined ? {} : { node: name }) } as Command);
     expect(change('addToGroup', 'Domain Admins', 'Administrator')).toBe('account.alreadyMember');
@@ -190,7 +190,7 @@ describe('groups and rights', () => {
     expect(run.try(right('debugPrograms', true, 'nobody'))).toMatchObject({ reason: 'account.unknown' });
   });
 
-  it('are lost with an account that is deleted', () => {
+  it('are removed when the account is deleted', () => {
     run.do({ type: 'addToGroup', group: 'Administrators', account: 'ada', node: 'NODE2' });
     run.do(right('debugPrograms', true, 'ada'));
     run.do({ type: 'delegateExchange', account: 'ada', role: 'viewOnly' });
@@ -205,7 +205,7 @@ describe('groups and rights', () => {
   });
 });
 
-describe('the wizards of the cluster', () => {
+describe('the cluster wizards', () => {
   const create: Command = {
     type: 'createCluster',
     node: 'NODE1',
@@ -217,7 +217,7 @@ describe('the wizards of the cluster', () => {
     quorumDisk: 'Q',
   };
 
-  it('want an administrator of the computer at the screen (L-47)', () => {
+  it('require the logged-on user to be a local administrator (L-47)', () => {
     run = unbuilt();
     run.do(ada);
     become('ada', 'Heart-8eat');
@@ -225,7 +225,7 @@ describe('the wizards of the cluster', () => {
     expect(reason({ ...create, from: 'NODE2' } as Command)).toBeNull();
   });
 
-  it('add a node from where somebody is logged on, not from where nobody is', () => {
+  it('can add a node only from a computer where a user is logged on', () => {
     run = unbuilt();
     buildCluster(run);
     run.do({ type: 'stopClusterService', node: 'NODE2' });
@@ -241,7 +241,7 @@ describe('the wizards of the cluster', () => {
 describe('permissions in the Exchange organization (E-35, E-39b)', () => {
   const forest: Command = { type: 'prepareForest', node: 'NODE1' };
 
-  it('begin with ForestPrep, by a member of both groups of the forest', () => {
+  it('are first granted by ForestPrep, which requires Schema Admins and Enterprise Admins membership', () => {
     run = unbuilt(false);
     run.do(ada);
     run.do({ type: 'addToGroup', group: 'Domain Admins', account: 'ada' });
@@ -264,7 +264,7 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
     expect(exchangeRoleOf(run.world, 'Administrator')).toBeNull();
   });
 
-  it('name the first administrator on demand, a group among others', () => {
+  it('can be granted to a specified group during ForestPrep', () => {
     run = unbuilt(false);
     run.do({ ...forest, administrator: 'CORP\\Domain Admins' });
     run.wait(minutes(15));
@@ -273,7 +273,7 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
     expect(exchangeRoleOf(run.world, 'clussvc')).toBeNull();
   });
 
-  it('are given and taken by a Full Administrator, and never all of them', () => {
+  it('can be changed only by a Full Administrator, and the last one cannot be removed', () => {
     run = builtRun();
     run.do(ada);
     const give = (
@@ -298,7 +298,7 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
     expect(reason({ type: 'deleteUser', name: 'ada' })).toBe('exchange.lastFullAdministrator');
   });
 
-  it('are asked for by Setup on a node, besides an administrator of the computer', () => {
+  it('are required by Exchange Setup in addition to local administrator rights', () => {
     run = unbuilt();
     buildCluster(run);
     run.do(ada);
@@ -318,7 +318,7 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
     expect(reason(setup)).toBe('exchange.noMsdtc');
   });
 
-  it('are asked for when the System Attendant is made, where that is done or at the owner of its group', () => {
+  it("are checked when a System Attendant is created, on the originating computer or else the group's owner", () => {
     run = builtRun();
     run.do(ada);
     run.do({ type: 'createGroup', group: 'EVS2', description: '', preferredOwners: [] });

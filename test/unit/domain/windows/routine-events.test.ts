@@ -12,23 +12,23 @@ const ofKind = (world: ReturnType<typeof startWorld>, node: string, id: number) 
 describe('a cluster that has run for weeks', () => {
   const world = startWorld(level, 1);
 
-  it('has logs of ordinary days, in order of time and with ids of their own', () => {
+  it('has routine log entries in chronological order with unique IDs', () => {
     const events = windowsEvents(world, 'NODE1');
     expect(events.length).toBeGreaterThan(DAYS * 8);
     expect(events.every(({ at }, index) => at >= (events[index - 1]?.at ?? at))).toBe(true);
     expect(new Set(events.map(({ id }) => id)).size).toBe(events.length);
   });
 
-  it('maintains and backs up the stores each night, where the mail is (D-26, D-28, D-99)', () => {
+  it('logs nightly store maintenance and backups on the active node (D-26, D-28, D-99)', () => {
     for (const id of [700, 701, 1221, 210, 213, 224]) {
       expect(ofKind(world, 'NODE1', id).length, String(id)).toBeGreaterThanOrEqual(DAYS - 1);
       expect(ofKind(world, 'NODE2', id), String(id)).toEqual([]);
     }
   });
 
-  it('has them in the Security log and in cluster.log too, there while the service runs (Q-9)', () => {
+  it('has routine entries in the Security log and, while the service is running, in cluster.log (Q-9)', () => {
     expect(ofKind(world, 'NODE2', 528).length).toBeGreaterThanOrEqual(DAYS - 1);
-    // NODE2 has been out for a day.
+    // NODE2 has been down for a day.
     const red = startWorld(levelCalled('28-the-red-light'), 1);
     const timers = (node: string) =>
       clusterLog(red, node).lines.filter(({ type }) => type === 'checkpoint.timer');
@@ -37,7 +37,7 @@ describe('a cluster that has run for weeks', () => {
     expect(timers('NODE2').at(-1)?.at).toBeLessThan(-hours(12));
   });
 
-  it('goes on with it while the trainee plays, on the node that has the mail by then', () => {
+  it('keeps logging routine events during play', () => {
     const session = createSession({ level, seed: 1 });
     const before = ofKind(session.frame().world, 'NODE1', 6013).length;
     session.advanceTo(hours(4));
@@ -45,7 +45,7 @@ describe('a cluster that has run for weeks', () => {
   });
 });
 
-it('a cluster that was built yesterday has only what happened', () => {
+it('a cluster that was built yesterday has no routine events', () => {
   const world = startWorld(levelCalled('06-somebody-elses-cluster'), 1);
   expect(windowsEvents(world, 'NODE1').filter(({ type }) => type === 'routine')).toEqual([]);
 });

@@ -34,7 +34,7 @@ const replicas = (server: string, toServer: string): Command => ({
 
 let begun: Session | null = null;
 
-/** Level 11 as it begins: three virtual servers, and nobody on EVS3. */
+/** Starts level 11, which has three virtual servers and no mailboxes on EVS3. */
 function opened(): Session {
   begun ??= createSession({ level: levelCalled('11-the-last-one-out'), seed: 7 });
   return begun.fork(begun.frame().world.now);
@@ -60,11 +60,11 @@ const holders = (world: World) =>
     (role: ServerRole) => roleHolder(world, role, 'First Routing Group')?.name,
   );
 
-describe('what one server does for the others (E-68)', () => {
-  it('is with the first server until it is given to another', () => {
+describe('Exchange server roles (E-68)', () => {
+  it('belong to the first server until they are reassigned', () => {
     const session = opened();
     const { world } = session.frame();
-    // The level has given two of them to EVS3.
+    // The level assigns two roles to EVS3.
     expect(holders(world)).toEqual(['EVS3', 'EVS3', 'EVS1', 'EVS1']);
     expect(reasonOf(world, give('postmaster', 'EVS1'))).toBe('role.alreadyHeld');
     doIt(session, give('routingGroupMaster', 'EVS2'));
@@ -72,7 +72,7 @@ describe('what one server does for the others (E-68)', () => {
     expect(reasonOf(session.frame().world, give('routingGroupMaster', 'EVS9'))).toBe('server.unknown');
   });
 
-  it('keeps a server from being removed, with one reason for each', () => {
+  it('block the removal of their server, each with its own reason', () => {
     const session = opened();
     for (const role of ['routingGroupMaster', 'postmaster', 'recipientUpdate'] as const) {
       if (roleHolder(session.frame().world, role, 'First Routing Group')?.name !== 'EVS3')
@@ -93,7 +93,7 @@ describe('what one server does for the others (E-68)', () => {
     expect(asked()).toBe('exchange.hasPostmaster');
     doIt(offline, give('postmaster', 'EVS1'));
     expect(asked()).toBe('exchange.hasPublicFolders');
-    // Its store has to be mounted for that.
+    // Moving replicas requires a mounted store.
     expect(reasonOf(offline.frame().world, replicas('EVS3', 'EVS1'))).toBe('store.notMounted');
     doIt(offline, { type: 'onlineGroup', group: 'EVS3' });
     pass(offline, minutes(5));
@@ -108,7 +108,7 @@ describe('what one server does for the others (E-68)', () => {
     expect(holders(offline.frame().world)).toEqual(['EVS1', 'EVS2', 'EVS1', 'EVS1']);
   });
 
-  it('is asked about the bridgehead only where mail goes from one routing group to another', () => {
+  it('include a bridgehead only if there are multiple routing groups', () => {
     const session = opened();
     doIt(session, { type: 'offlineGroup', group: 'EVS3' });
     pass(session, minutes(5));
@@ -140,7 +140,7 @@ describe('what one server does for the others (E-68)', () => {
 });
 
 describe('public folder stores (E-68)', () => {
-  /** EVS2 keeps one; EVS3 gives what it has to EVS1. */
+  /** Moves any public folders from EVS3 to EVS1. EVS2 keeps its public folder store. */
   function emptied(): Session {
     const session = opened();
     const { world } = session.frame();
@@ -151,7 +151,7 @@ describe('public folder stores (E-68)', () => {
     return session;
   }
 
-  it('move their content while they are mounted, and only then', () => {
+  it('must be mounted for replicas to move', () => {
     const session = emptied();
     const { world } = session.frame();
     expect(reasonOf(world, replicas('EVS2', 'EVS1'))).toBe('publicFolders.none');
@@ -164,7 +164,7 @@ describe('public folder stores (E-68)', () => {
     expect(roleHolder(session.frame().world, 'publicFolders')?.name).toBe('EVS1');
   });
 
-  it('can be deleted when they are empty, nobody opens them and they are dismounted', () => {
+  it('can be deleted only when empty, dismounted and not used as a default public store', () => {
     const session = emptied();
     const remove: Command = { type: 'deleteStore', ...publicStore('EVS2') };
     const asked = () => reasonOf(session.frame().world, remove);
@@ -188,7 +188,7 @@ describe('public folder stores (E-68)', () => {
     expect(reasonOf(world, replicas('EVS1', 'EVS2'))).toBe('publicFolders.noStore');
   });
 
-  it('are one a server, and the last of an administrative group stays', () => {
+  it('are limited to one per server, and the last one in an administrative group cannot be deleted', () => {
     const session = emptied();
     const remade = (server: string): Command => ({
       type: 'createPublicStore',

@@ -9,7 +9,7 @@ import { type } from '../../prompt/support.ts';
 const install = (node: string, pack: 1 | 2): Command => ({ type: 'installServicePack', node, pack });
 const packOf = ({ world }: Run, node: string) => nodeNamed(world, node)?.servicePack;
 
-/** Two servers, and both CDs on the table. */
+/** Starts two servers with both service pack CDs available. */
 function started(): Run {
   const run = new Run({ ...twoNodeRoom(), servicePacks: [1, 2] });
   for (const command of wiring) run.do(command);
@@ -17,7 +17,7 @@ function started(): Run {
   return run;
 }
 
-/** The built cluster, with both CDs in the room. */
+/** Returns a complete cluster with both service pack CDs available. */
 function cluster(): Run {
   const run = builtRun();
   run.world = { ...run.world, servicePacks: [1, 2] };
@@ -37,7 +37,7 @@ function patched(run: Run, node: string, pack: 1 | 2): void {
 }
 
 describe('a service pack', () => {
-  it('counts from the next start on', () => {
+  it('takes effect after a restart', () => {
     const run = started();
     run.do(install('NODE1', 1));
     expect(reasonOf(run, install('NODE1', 2))).toBe('job.running');
@@ -52,14 +52,14 @@ describe('a service pack', () => {
     expect(type(run, 'systeminfo').text).toContain('5.2.3790 Service Pack 1 Build 3790');
   });
 
-  it('goes over an older one, and not back', () => {
+  it('cannot be installed over a newer one', () => {
     const run = started();
     patched(run, 'NODE1', 2);
     expect(packOf(run, 'NODE1')).toBe(2);
     expect(reasonOf(run, install('NODE1', 1))).toBe('servicePack.alreadyThere');
   });
 
-  it('needs its CD, and power until it is done', () => {
+  it('requires its CD and is not installed if power is lost during Setup', () => {
     const none = new Run(twoNodeRoom());
     for (const command of wiring) none.do(command);
     switchOn(none);
@@ -76,14 +76,14 @@ describe('a service pack', () => {
 });
 
 describe('service packs in a cluster', () => {
-  it('warns of a node that still owns groups (E-76)', () => {
+  it('trigger a warning if the node still owns groups (E-76)', () => {
     const run = cluster();
     const warned = queryCommand(run.world, install('NODE1', 1));
     expect(warned).toMatchObject({ warnings: [{ reason: 'servicePack.ownsGroups' }] });
     expect(queryCommand(run.world, install('NODE2', 1))).toMatchObject({ ok: true, warnings: [] });
   });
 
-  it('are to be the same on all nodes (F-30)', () => {
+  it('trigger an analysis warning if they differ between nodes (F-30)', () => {
     const run = cluster();
     const findings = () => {
       const codes: string[] = [];

@@ -16,7 +16,7 @@ import type { Run } from '../../../support/run.ts';
 
 const remove = { type: 'removeVirtualServer', resource: 'SA (EVS1)' } as const;
 
-/** The built room with the System Attendant offline: its users have lost their mail for a while. */
+/** Takes the System Attendant offline and waits five minutes so that downtime accumulates. */
 function stopped(): Run {
   const run = builtRun();
   run.do({ type: 'offlineResource', resource: 'SA (EVS1)' });
@@ -25,7 +25,7 @@ function stopped(): Run {
 }
 
 describe('Remove Exchange Virtual Server (E-67 to E-70)', () => {
-  it('says how many mailboxes are left (E-68)', () => {
+  it('reports how many mailboxes remain (E-68)', () => {
     const run = stopped();
     const { users = 0 } = evsNamed(run.world, 'EVS1') ?? {};
     expect(users).toBeGreaterThan(0);
@@ -36,13 +36,13 @@ describe('Remove Exchange Virtual Server (E-67 to E-70)', () => {
     });
   });
 
-  it('is of the System Attendant alone', () => {
+  it('applies only to the System Attendant resource', () => {
     expect(queryCommand(stopped().world, { ...remove, resource: 'Disk S:' })).toMatchObject({
       reason: 'exchange.notAttendant',
     });
   });
 
-  it('keeps the account of what its users had lost (E-69)', () => {
+  it('preserves the downtime already recorded for the server (E-69)', () => {
     const run = stopped();
     run.world = withUsers(run.world, 0);
     run.wait(minutes(1));
@@ -61,7 +61,7 @@ describe('Remove Exchange Virtual Server (E-67 to E-70)', () => {
     expect(holds(run.world, { kind: 'evsRemoved', evs: 'EVS1' })).toBe(true);
   });
 
-  it('is not the plain Delete, after which the users still wait (E-70)', () => {
+  it('differs from Delete, after which downtime continues to accumulate (E-70)', () => {
     const run = stopped();
     run.do({ type: 'deleteResource', resource: 'SA (EVS1)' });
     expect(holds(run.world, { kind: 'evsRemoved', evs: 'EVS1' })).toBe(false);
@@ -92,7 +92,7 @@ describe('Remove Exchange Virtual Server (E-67 to E-70)', () => {
   });
 });
 
-/** The built room with a second virtual server of so many users and storage groups in the Cluster Group. */
+/** Adds a second virtual server to the Cluster Group, with the given numbers of users and storage groups. */
 function twoServers(owner: string, users: number, storageGroups: number): World {
   const run = builtRun();
   if (owner !== ownerOf(run.world, 'Cluster Group'))
@@ -101,7 +101,7 @@ function twoServers(owner: string, users: number, storageGroups: number): World 
   const { world } = run;
   const evs = evsNamed(world, 'EVS1');
   const group = groupNamed(world, 'Cluster Group');
-  if (evs === undefined || group === undefined) throw new Error('the room is not built');
+  if (evs === undefined || group === undefined) throw new Error('EVS1 or the Cluster Group is missing.');
   const groups = firstStorageGroups('EVS2', 'S:\\Exchsrvr', users, storageGroups);
   const other = {
     ...evs,
@@ -134,7 +134,7 @@ describe('two virtual servers on two nodes (L-5, L-8 to L-10)', () => {
     expect(riskReasons(withUsers(builtRun().world, 5_000))).not.toContain('load');
   });
 
-  it('are at risk when one node would not mount the storage groups of both (L-5, L-6)', () => {
+  it('are at risk if one node could not mount all of their storage groups (L-5, L-6)', () => {
     expect(riskReasons(twoServers('NODE2', 10, 3))).not.toContain('node');
     expect(riskReasons(twoServers('NODE2', 10, 4))).toContain('node');
   });

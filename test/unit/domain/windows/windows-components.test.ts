@@ -21,7 +21,7 @@ const add = (...components: (typeof windowsComponents)[number][]) =>
 const installedOn = (run: Run) => nodeNamed(run.world, 'NODE1')?.windowsComponents;
 
 describe('Windows components (E-33)', () => {
-  it('are there when the wizard has finished, with what they cannot do without', () => {
+  it('are installed with their dependencies when the wizard finishes', () => {
     const run = runningRoom([]);
     run.do(add('aspNet'));
     run.wait(run.world.timing.windowsComponentsMs - seconds(1));
@@ -33,7 +33,7 @@ describe('Windows components (E-33)', () => {
     expect(installedOn(run)).toEqual(['dotNet', 'aspNet', 'www', 'nntp']);
   });
 
-  it('are not installed twice, nor on a computer that is off', () => {
+  it('cannot be installed twice or on a computer that is off', () => {
     const run = runningRoom(['www']);
     expect(queryCommand(run.world, add('www'))).toEqual(refused('components.nothingNew', { node: 'NODE1' }));
     expect(queryCommand(run.world, add())).toMatchObject({ reason: 'components.nothingNew' });
@@ -41,7 +41,7 @@ describe('Windows components (E-33)', () => {
     expect(queryCommand(run.world, add('smtp'))).toMatchObject({ reason: 'node.notRunning' });
   });
 
-  it('leave nothing behind when the computer stops meanwhile', () => {
+  it('are not installed if the computer stops during installation', () => {
     const run = runningRoom([]);
     run.do(add('smtp'));
     run.wait(minutes(1));
@@ -50,7 +50,7 @@ describe('Windows components (E-33)', () => {
     expect(installedOn(run)).toEqual([]);
   });
 
-  it('are named by Exchange Setup one by one, in the words of the wizard', () => {
+  it('are listed by their display names when Exchange Setup finds them missing', () => {
     const run = runningRoom(['www']);
     const verdict = queryCommand(run.world, {
       type: 'installExchange',
@@ -63,7 +63,7 @@ describe('Windows components (E-33)', () => {
     );
     if (verdict.ok) return;
     expect(describeReason(verdict, english)).toBe(
-      'Windows components are missing on NODE1: Microsoft .NET Framework, ASP.NET, SMTP Service, NNTP Service.',
+      'Required Windows components are missing on NODE1: Microsoft .NET Framework, ASP.NET, SMTP Service, NNTP Service.',
     );
   });
 });

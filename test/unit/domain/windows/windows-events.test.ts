@@ -15,13 +15,13 @@ function room(): Run {
 const ids = (world: World, node: string) => windowsEvents(world, node).map((event) => event.eventId);
 
 describe('Event Viewer', () => {
-  it('begins with the start of Windows and knows no computer but those of the room', () => {
+  it('starts with the Windows startup event and is empty for an unknown computer', () => {
     const { world } = room();
     expect(ids(world, 'NODE1')).toEqual([6005]);
     expect(windowsEvents(world, 'NODE9')).toEqual([]);
   });
 
-  it('tells of a cable by the connection’s name, on the computer whose it is (V-62)', () => {
+  it('logs link changes by connection name, only on the affected computer (V-62)', () => {
     const run = room();
     prepareWindows(run);
     run.do({ type: 'disconnectCable', port: 'NODE1/nic1' });
@@ -34,10 +34,10 @@ describe('Event Viewer', () => {
     expect(ids(run.world, 'NODE2')).toEqual([6005]);
   });
 
-  it('is silent from a computer without Windows, and tells of the dirty end at the next start (V-58)', () => {
+  it('logs nothing while Windows is down and reports the unexpected shutdown at the next boot (V-58)', () => {
     const run = room();
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
-    expect(ids(run.world, 'NODE1')).toEqual([6005]); // its own links went dark, nobody was there to write it down
+    expect(ids(run.world, 'NODE1')).toEqual([6005]); // Windows was not running to log the link loss
     expect(ids(run.world, 'NODE2')).toEqual([6005, 4202]); // the crossover's other end
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     run.wait(minutes(3));
@@ -47,7 +47,7 @@ describe('Event Viewer', () => {
     expect(ids(run.world, 'NODE1').slice(3)).toEqual([6006, 6005]);
   });
 
-  it('writes down the life of the cluster, with unique ids in order of time', () => {
+  it('logs cluster events in chronological order with unique IDs', () => {
     const run = room();
     prepareWindows(run);
     buildCluster(run);
