@@ -96,7 +96,7 @@ async function recordSitting({ pin }: ClassRecord) {
 /** Starts a solo exam and chooses the first option wherever there is one. */
 async function answerExam(page: Page, exam: string, questions: number): Promise<void> {
   await goAnew(page, `${server.url}/`, `#/practice/${exam}`);
-  await button(page, 'Begin the exam').click();
+  await button(page, 'Start exam').click();
   for (let task = 1; task <= questions; task++) {
     await page.getByText(`Task ${task} of`).waitFor();
     const options = page.locator('.question input');
@@ -111,9 +111,9 @@ async function download(page: Page, name: string): Promise<unknown> {
 }
 
 async function finishExam(page: Page): Promise<unknown> {
-  await button(page, 'End the exam').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'End the exam' }).click();
-  return download(page, 'Save the evidence');
+  await button(page, 'End exam').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
+  return download(page, 'Save evidence file');
 }
 
 async function recordBrowser(page: Page, pin: string): Promise<void> {
@@ -131,7 +131,7 @@ async function recordBrowser(page: Page, pin: string): Promise<void> {
     await settle();
   }
   await goAnew(page, `${server.url}/`, `#/class/${pin}`);
-  await page.getByLabel('Your name in the class').fill('Browser');
+  await page.getByLabel('Your name').fill('Browser');
   await page.keyboard.press('Enter');
   await page.getByRole('radio', { name: /^10/ }).click();
   await settle();
@@ -142,8 +142,8 @@ async function recordBrowser(page: Page, pin: string): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.getByRole('radio', { name: /^10/ }).click();
   await settle();
-  await button(page, 'Finish this room').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Finish this room' }).click();
+  await button(page, 'Finish lab').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Finish lab' }).click();
   files['evidence-unsigned'] = await finishExam(page);
   await answerExam(page, 'availability', 20);
   await settle();

@@ -91,9 +91,9 @@ describe('Automated System Recovery', () => {
 
   it('replaces a dead disk in the wiring list and restores the node from its own screen, by keyboard (A-7)', async () => {
     const { page } = await atNode1(twoSets());
-    await page.getByRole('button', { name: 'Open the wiring list' }).click();
-    await page.getByRole('button', { name: 'Replace the system disk of NODE1' }).click();
-    await page.getByRole('button', { name: 'Press the power button of NODE1' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await page.getByRole('button', { name: 'Replace system disk in NODE1' }).click();
+    await page.getByRole('button', { name: 'Press the power button on NODE1' }).click();
     await page.getByRole('button', { name: 'Open the screen of NODE1' }).click();
     await page.getByText('Operating system not found').waitFor();
     await page.getByRole('button', { name: /^ENTER=Insert the CD/ }).press('Enter');

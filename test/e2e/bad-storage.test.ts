@@ -55,9 +55,9 @@ describe('a store that', () => {
       until((command) => command.type === 'createCluster'),
     );
     await notKept().waitFor();
-    await page.getByRole('button', { name: 'Open the wiring list' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
-    await page.getByText('15 cables are plugged in.').waitFor();
+    await page.getByText('15 cables are connected.').waitFor();
     // What is not kept is there all the same until the tab closes.
     await go('#/');
     await notKept().waitFor();
@@ -66,7 +66,7 @@ describe('a store that', () => {
     const file: unknown = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
     expect(file).toMatchObject({ format: 'cluster-room-progress', runs: [{ levelId: LEVEL }] });
     await page.getByRole('link', { name: 'Continue' }).click();
-    await page.getByText('15 cables are plugged in.').waitFor();
+    await page.getByText('15 cables are connected.').waitFor();
     expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
   });
 
@@ -94,6 +94,6 @@ describe('a store that', () => {
     await page.goto('about:blank');
     await page.goto(`${inject('baseUrl')}#/play/${LEVEL}`);
     await page.waitForURL(new RegExp(`seed=${kept.seed}`));
-    await page.getByText('16 cables are plugged in.').waitFor();
+    await page.getByText('16 cables are connected.').waitFor();
   });
 });

@@ -9,7 +9,7 @@ import { exportRun, importText, visit } from '../support/screens/visitor.ts';
 it('everybody has the same case from its link, and a result can be shared with one', async () => {
   const browser = await workerBrowser();
   const page = await visit(browser, inject('baseUrl'), '#/course');
-  await page.getByRole('link', { name: 'Take the case' }).click();
+  await page.getByRole('link', { name: 'Start challenge' }).click();
   await page.waitForURL(/#\/play\/\d\d-[a-z-]+\?seed=\d{8}$/);
   const other = await newPage(browser, { reducedMotion: true });
   await other.goto(page.url());
@@ -27,18 +27,18 @@ it('everybody has the same case from its link, and a result can be shared with o
   const third = await visit(browser, inject('baseUrl'), '#/course');
   await importText(third, JSON.stringify(session.save()));
   const told = third
-    .getByRole('region', { name: 'This case' })
+    .getByRole('region', { name: 'Incident analysis' })
     .getByRole('list')
     .first()
     .getByRole('listitem');
   await told.first().waitFor();
   expect(await told.count()).toBe(session.level.drawn?.length);
-  const costs = third.getByRole('list', { name: 'What the answers cost' });
+  const costs = third.getByRole('list', { name: 'Downtime by approach' });
   await costs.getByText('A tempting answer: 3,468 user-minutes').waitFor();
   expect(await lookAt(third, 'this case', '[aria-labelledby=case]')).toEqual([]);
   await third.getByRole('button', { name: 'Copy', exact: true }).click();
   await third.getByText('Copied.').waitFor();
-  expect(await third.getByRole('textbox', { name: 'Share the result' }).inputValue()).toMatch(
+  expect(await third.getByRole('textbox', { name: 'Share your result' }).inputValue()).toMatch(
     /Gold.*\n.*#\/play\/26-another-colleague\?seed=7$/,
   );
   for (const one of [page, other, third]) {

@@ -52,12 +52,12 @@ async function openTrainer(address: string): Promise<Page> {
   await page.goto(`${address}#/trainer`);
   await page.getByLabel('Password').fill('wrong');
   await button(page, 'Enter').click();
-  await page.getByRole('alert').getByText('This is not the password.').waitFor();
+  await page.getByRole('alert').getByText('The password is incorrect. Try again.').waitFor();
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
   await page.getByLabel('Level').selectOption('06-somebody-elses-cluster');
   expect(await lookAt(page, 'classes')).toEqual([]);
-  await button(page, 'Make the class').click();
+  await button(page, 'Create class').click();
   await page.getByText('Nobody is here yet').waitFor();
   return page;
 }
@@ -65,7 +65,7 @@ async function openTrainer(address: string): Promise<Page> {
 async function sitDown(place: string, name: string): Promise<Page> {
   const page = await newPage(browser);
   await page.goto(place);
-  const field = page.getByLabel('Your name in the class');
+  const field = page.getByLabel('Your name');
   // A page that is not there yet does not hear that its language changes.
   await field.waitFor();
   if (name === '=Anna') expect(await lookAt(page, 'join')).toEqual([]);
@@ -80,12 +80,12 @@ async function letFail(trainer: Page, { label, on }: (typeof FAULTS)[number]): P
     trainer.getByRole('checkbox', { name: `Choose ${name}`, exact: true }),
   );
   for (const box of chosen) await box.check();
-  await button(trainer, 'Let something fail').click();
-  await trainer.getByLabel('What fails').selectOption({ label });
+  await button(trainer, 'Inject fault').click();
+  await trainer.getByLabel('Fault type').selectOption({ label });
   const all = on?.length ?? BROWSERS + CLIENTS;
   await trainer.getByText(new RegExp(`^Possible on [1-9]\\d* of ${all} desks`)).waitFor();
   if (on === null) expect(await lookAt(trainer, 'let something fail')).toEqual([]);
-  await button(trainer, 'Let it fail').click();
+  await button(trainer, 'Inject').click();
   await trainer.getByRole('dialog').waitFor({ state: 'detached' });
   for (const box of chosen) await box.uncheck();
 }
@@ -106,42 +106,39 @@ async function struckAt(trainer: Trainer, desks: readonly DeskOverview[]) {
 /** Who looks into his run, or has gone elsewhere, comes back to his own seat. */
 async function awayAndBack(desk: Page, place: string, name: string): Promise<void> {
   await button(desk, /Menu/).click();
-  await desk.getByRole('link', { name: 'Debrief so far' }).click();
-  await desk.getByRole('link', { name: 'Go on playing' }).click();
-  await desk.getByText('The trainer has all that you did.').waitFor();
+  await desk.getByRole('link', { name: 'Interim debrief' }).click();
+  await desk.getByRole('link', { name: 'Continue' }).click();
+  await desk.getByText('Progress synced').waitFor();
   await desk.goto(place.replace(/\d+$/, ''));
-  await desk.getByLabel('Number of the class').fill(place.slice(-6));
-  await desk.getByLabel('Your name in the class').fill(name);
+  await desk.getByLabel('PIN').fill(place.slice(-6));
+  await desk.getByLabel('Your name').fill(name);
   await desk.keyboard.press('Enter');
-  await desk.getByText('The trainer has all that you did.').waitFor();
+  await desk.getByText('Progress synced').waitFor();
 }
 
 /** Another computer takes over what the first one had done. */
 async function takeOver(page: Page, first: Page, place: string): Promise<Page> {
-  await button(first, 'Raise your hand').click();
+  await button(first, 'Raise hand').click();
   await page.getByText('hand raised').waitFor();
   const lent = await sitDown(place, '=anna');
-  await lent.getByText('This name is taken').waitFor();
+  await lent.getByText('This name is already in use').waitFor();
   await button(page, /Let in/).click();
   await lent.getByText('You are =Anna').waitFor();
-  await lent.getByText('NO POWER').or(lent.getByText('Reception: no mail')).first().waitFor();
+  await lent.getByText('NO POWER').or(lent.getByText('Reception: Email is down')).first().waitFor();
   await first.getByText('This seat was given to another computer').waitFor();
   return lent;
 }
 
 /** The table of results and the look back tell of every desk. */
 async function lookBack(page: Page, all: number): Promise<void> {
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    button(page, 'Results as a table').click(),
-  ]);
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Export CSV').click()]);
   const table = readFileSync(await download.path(), 'utf8');
   expect(table).toContain(`"'=Anna";`);
   expect(table.trim().split('\r\n')).toHaveLength(all + 1);
-  await page.getByRole('link', { name: 'Look back together' }).click();
+  await page.getByRole('link', { name: 'Class debrief' }).click();
   await page.getByRole('img', { name: /Outages of =Anna: \d/ }).waitFor();
   expect(await lookAt(page, 'look back')).toEqual([]);
-  await page.getByRole('checkbox', { name: '=Anna beside another run' }).check();
+  await page.getByRole('checkbox', { name: 'Compare =Anna with another trainee' }).check();
   await page.getByRole('checkbox', { name: 'Desk 1 beside another run' }).check();
   await page.getByRole('article', { name: 'Desk 1' }).waitFor();
   const anna = page.getByRole('article', { name: '=Anna' });
@@ -157,7 +154,7 @@ it('a trainer leads a class, and nothing is lost when the server is killed or a 
   const desks: Page[] = [];
   for (const name of NAMES) {
     const desk = await sitDown(`${address}#/class/${pin}`, name);
-    await desk.getByText('The trainer has all that you did.').waitFor();
+    await desk.getByText('Progress synced').waitFor();
     desks.push(desk);
   }
   await desks[0]?.getByRole('radio', { name: '10 times' }).click();
@@ -170,7 +167,7 @@ it('a trainer leads a class, and nothing is lost when the server is killed or a 
   const all = BROWSERS + CLIENTS;
   await page.getByText(`${all} desks`).waitFor();
 
-  await button(page, 'Say something').click();
+  await button(page, 'Send message').click();
   await page.getByLabel('Message').fill('Look at <i>NODE1</i>');
   await page.keyboard.press('Enter');
   for (const desk of desks) await desk.getByText('Look at <i>NODE1</i>').first().waitFor();
@@ -218,7 +215,7 @@ it('a trainer looks on at a desk, asks for its keyboard, and takes back what he 
   await trainer.logOn(server.password);
   const { id, pin } = await trainer.makeClass();
   const desk = await sitDown(`${server.url}/#/class/${pin}`, 'Cleo');
-  await desk.getByText('The trainer has all that you did.').waitFor();
+  await desk.getByText('Progress synced').waitFor();
   const client = await DeskClient.sitDown(trainer, server.url, pin, 'Dora');
   const page = await newPage(browser);
   await page.goto(`${server.url}/#/trainer/${id}`);
@@ -226,14 +223,14 @@ it('a trainer looks on at a desk, asks for its keyboard, and takes back what he 
   await page.keyboard.press('Enter');
 
   await page.getByRole('link', { name: 'Look on Cleo' }).click();
-  await button(page, 'Ask for the keyboard').click();
-  await page.getByText('Cleo has been asked.').waitFor();
-  await button(desk, 'No, thank you').click();
-  await page.getByText('Cleo keeps the keyboard.').waitFor();
-  await button(page, 'Ask for the keyboard').click();
-  await button(desk, 'Yes, take it').click();
-  await page.getByText('You have the keyboard.').waitFor();
-  await page.getByRole('link', { name: 'All desks' }).click();
+  await button(page, 'Request control').click();
+  await page.getByText('Waiting for Cleo to respond…').waitFor();
+  await button(desk, 'Deny').click();
+  await page.getByText('Cleo has control.').waitFor();
+  await button(page, 'Request control').click();
+  await button(desk, 'Allow').click();
+  await page.getByText('You have control.').waitFor();
+  await page.getByRole('link', { name: 'All trainees' }).click();
 
   const target = { kind: 'node', node: 'NODE1' } as const;
   for (const minute of [30, 40]) {
@@ -247,7 +244,7 @@ it('a trainer looks on at a desk, asks for its keyboard, and takes back what he 
     .getByRole('button', { name: /^Take back/ })
     .click();
   expect(await lookAt(page, 'take an order back')).toEqual([]);
-  await button(page, 'Take back').last().click();
+  await button(page, 'Withdraw').last().click();
   await page.getByRole('row', { name: /at minute 30.*taken back/ }).waitFor();
   expect(await lookAt(page, 'orders')).toEqual([]);
   await button(page, 'Close').click();
@@ -257,14 +254,14 @@ it('a trainer looks on at a desk, asks for its keyboard, and takes back what he 
   expect(given).toMatchObject([{ at: 40 * 60_000, command: { target } }]);
 
   await page.getByRole('link', { name: 'Look on Cleo' }).click();
-  await button(page, 'Give it back').waitFor();
+  await button(page, 'Release control').waitFor();
   const [cleo] = (await trainer.desks(id)).filter(({ name }) => name === 'Cleo');
   await trainer.ask('DELETE', `trainer/seats/${cleo?.id}`);
-  await page.getByRole('heading', { name: 'This seat is no longer there.' }).waitFor();
+  await page.getByRole('heading', { name: 'This seat no longer exists.' }).waitFor();
   expect(await lookAt(page, 'removed seat')).toEqual([]);
   await page.reload();
-  await page.getByRole('heading', { name: 'This seat is no longer there.' }).waitFor();
-  await page.getByRole('link', { name: 'All desks' }).click();
+  await page.getByRole('heading', { name: 'This seat no longer exists.' }).waitFor();
+  await page.getByRole('link', { name: 'All trainees' }).click();
   await page.getByText('1 desk', { exact: true }).waitFor();
   expect(pageProblems(desk)).toEqual([]);
   client.close();

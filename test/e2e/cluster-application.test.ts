@@ -169,17 +169,17 @@ async function refused(wizard: Locator, why: string | RegExp): Promise<void> {
 async function refuseNewServer(hands: Hands, wizard: Locator, window: Locator): Promise<void> {
   await next(hands, wizard);
   await hands.press(wizard.getByRole('radio', { name: 'Use an existing resource group' }));
-  await refused(wizard, 'A name is needed.');
+  await refused(wizard, 'Enter a name.');
   await hands.choose(wizard.getByRole('button', { name: /Group/ }), 'Disk Group 1');
   await next(hands, wizard);
   expect(await field(wizard, 'Name').inputValue()).toBe('Disk Group 1');
   await hands.press(button(wizard, '< Back'));
   await hands.press(wizard.getByRole('radio', { name: 'Create a new resource group' }));
   await next(hands, wizard);
-  await refused(wizard, 'A name is needed.');
+  await refused(wizard, 'Enter a name.');
   for (const [name, why] of [
     ['Cluster Group', 'This name is already in use.'],
-    ['A*', 'The name has characters that are not allowed.'],
+    ['A*', 'The name contains invalid characters.'],
     ['x'.repeat(101), 'The name is too long.'],
   ] as const) {
     await hands.write(field(wizard, 'Name'), name);
@@ -187,7 +187,7 @@ async function refuseNewServer(hands: Hands, wizard: Locator, window: Locator): 
   }
   await hands.write(field(wizard, 'Name'), 'POST');
   await next(hands, wizard);
-  await refused(wizard, 'A name is needed.');
+  await refused(wizard, 'Enter a name.');
   await hands.write(field(wizard, 'Network name'), 'POST');
   await refused(wizard, /The IP address is not valid/);
   await hands.writeAddress(wizard, 'IP address', '10.1.0.30');
@@ -197,7 +197,7 @@ async function refuseNewServer(hands: Hands, wizard: Locator, window: Locator): 
   await hands.writeAddress(wizard, 'IP address', '10.1.0.31');
   for (const [name, why] of [
     ['mailclus', 'This name is already in use.'],
-    ['A NAME', 'The name has characters that are not allowed.'],
+    ['A NAME', 'The name contains invalid characters.'],
     ['MORE-THAN-FIFTEEN', 'The name is too long.'],
   ] as const) {
     await hands.write(field(wizard, 'Network name'), name);
@@ -217,7 +217,7 @@ async function refuseAdvanced(hands: Hands, wizard: Locator, window: Locator): P
   await name('Cluster Name');
   await refused(wizard, 'This name is already in use.');
   await name(' ');
-  await refused(wizard, 'A name is needed.');
+  await refused(wizard, 'Enter a name.');
   await name('Name of POST');
   const mask = async (text: string) => {
     const sheet = await openSheet(hands, wizard, window, 'IP Address Resource');
@@ -237,17 +237,17 @@ async function refuseApplication(hands: Hands, wizard: Locator): Promise<void> {
   await hands.choose(type, 'Distributed Transaction Coordinator');
   await refused(wizard, 'The cluster can have only one resource of this type.');
   await hands.choose(type, 'Microsoft Exchange Routing Service');
-  await refused(wizard, 'The System Attendant creates resources of this type by itself.');
+  await refused(wizard, 'The System Attendant creates resources of this type automatically.');
   await hands.choose(type, 'Microsoft Exchange System Attendant');
   await next(hands, wizard);
-  await refused(wizard, 'A name is needed.');
+  await refused(wizard, 'Enter a name.');
   await hands.write(field(wizard, 'Name'), 'Name of POST');
   await refused(wizard, 'This name is already in use.');
   await hands.write(field(wizard, 'Name'), 'POST System Attendant');
   await next(hands, wizard);
-  await refused(wizard, 'A dependency is missing: Network Name.');
+  await refused(wizard, 'A required dependency (Network Name) is missing.');
   await hands.takeOver(wizard, 'Available resources', ['Name of POST']);
-  await refused(wizard, 'A dependency is missing: Physical Disk.');
+  await refused(wizard, 'A required dependency (Physical Disk) is missing.');
 }
 
 /** In a virtual server that is there: nothing to do, and the System Attendant's own pages. */
@@ -267,7 +267,7 @@ async function refuseAttendant(hands: Hands, wizard: Locator): Promise<void> {
   await hands.takeOver(wizard, 'Available resources', ['Cluster Name', 'Disk Q:']);
   for (const _page of ['Administrative Group', 'Routing Group', 'Data Directory']) await next(hands, wizard);
   for (const [path, why] of [
-    ['', 'This is still missing: data directory.'],
+    ['', 'Specify the data directory.'],
     ['C:\\Exchsrvr', /must be on a disk of the group/],
     ['Exchsrvr', /not a full path/],
   ] as const) {

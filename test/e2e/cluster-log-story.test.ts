@@ -19,7 +19,7 @@ describe('cluster.log', () => {
     const desk = new Desk(page);
     await desk.screenOf('NODE2');
     await desk.start('All Programs', 'Accessories', 'cluster.log - Notepad');
-    const list = page.getByRole('listbox', { name: 'cluster.log of NODE2' });
+    const list = page.getByRole('listbox', { name: 'cluster.log on NODE2' });
     const lines = list.getByRole('option');
     await lines.first().waitFor();
     expect(await lines.count()).toBeLessThanOrEqual(200);
@@ -45,7 +45,7 @@ describe('cluster.log', () => {
     expect(await chosen.textContent()).toMatch(
       /^[0-9a-f]{8}\.[0-9a-f]{8}::2005\/03\/\d\d-\d\d:\d\d:\d\d\.\d{3} INFO Physical Disk <Disk Q:>/,
     );
-    const about = page.getByRole('region', { name: 'About the chosen line' });
+    const about = page.getByRole('region', { name: 'About the selected line' });
     expect(await about.textContent()).toContain('Resource DLL');
 
     // The next line by the arrow key is another stage of the regroup, which the strip explains.

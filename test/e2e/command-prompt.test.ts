@@ -112,7 +112,7 @@ async function openPrompt({ page }: Desk) {
 }
 
 const logText = async (page: Page): Promise<string> =>
-  (await page.getByRole('log', { name: 'Output of the commands' }).textContent()) ?? '';
+  (await page.getByRole('log', { name: 'Command output' }).textContent()) ?? '';
 
 async function printed(page: Page, what: RegExp): Promise<void> {
   await expect.poll(() => logText(page), { timeout: 60_000 }).toMatch(what);

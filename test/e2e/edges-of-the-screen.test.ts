@@ -125,7 +125,7 @@ describe('at the edges of the screen', () => {
     await importRun(page, session);
     await page.getByRole('radio', { name: '60 times' }).click();
     await page.getByRole('link', { name: 'To the debrief' }).waitFor();
-    await page.getByRole('button', { name: 'Open the wiring list' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('The run has ended.').first().waitFor();
     expect(pageProblems(page)).toEqual([]);

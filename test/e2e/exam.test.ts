@@ -30,39 +30,39 @@ async function answerRight(page: Page): Promise<void> {
 }
 
 async function end(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'End the exam' }).press('Enter');
+  await page.getByRole('button', { name: 'End exam' }).press('Enter');
   const sure = page.getByRole('dialog', { name: 'End the exam?' });
-  await sure.getByRole('button', { name: 'End the exam' }).press('Enter');
+  await sure.getByRole('button', { name: 'End exam' }).press('Enter');
 }
 
 it('an exam is taken by keyboard, passed, and leads to a certificate', async () => {
   const page = await newPage(await workerBrowser());
   await page.goto(`${inject('baseUrl')}#/practice`);
   await page.getByRole('link', { name: 'Open: Clusters in brief' }).press('Enter');
-  await page.getByRole('button', { name: 'Begin the exam' }).press('Enter');
+  await page.getByRole('button', { name: 'Start exam' }).press('Enter');
   for (let task = 1; task <= 16; task++) {
     await page.getByText(`Task ${task} of 16`).waitFor();
     // One is left out.
     if (task !== 2) await answerRight(page);
     if (task === 3) {
-      await page.getByRole('checkbox', { name: 'Look at it again later' }).press('Space');
+      await page.getByRole('checkbox', { name: 'Mark for review' }).press('Space');
       expect(await lookAt(page, 'exam')).toEqual([]);
     }
     if (task < 16) await page.getByRole('button', { name: 'Next' }).press('Enter');
   }
   await page.getByRole('button', { name: 'Task 3, done, marked' }).waitFor();
-  await page.getByRole('button', { name: 'End the exam' }).press('Enter');
+  await page.getByRole('button', { name: 'End exam' }).press('Enter');
   await page.getByText('Task 2 is not done yet. After this').waitFor();
   await page.keyboard.press('Escape');
   await end(page);
   await page.getByRole('heading', { name: 'Passed', exact: true }).waitFor();
   // 15 of 16 are 0.9375, and 0.65 is enough.
-  await page.getByText('946 of 1000 points').waitFor();
+  await page.getByText('946 out of 1000 points').waitFor();
   expect(await page.getByText('Not answered').count()).toBe(1);
-  await page.getByRole('checkbox', { name: 'Only those that cost points (1)' }).press('Space');
+  await page.getByRole('checkbox', { name: 'Show only tasks where you lost points (1)' }).press('Space');
   expect(await page.getByText(/^Task \d+$/).allTextContents()).toEqual(['Task 2']);
-  await page.getByRole('link', { name: 'Certificate of practice' }).press('Enter');
-  await page.getByLabel('Name on the certificate').fill('Ada Lovelace');
+  await page.getByRole('link', { name: 'Practice certificate' }).press('Enter');
+  await page.getByLabel('Name on certificate').fill('Ada Lovelace');
   expect(await lookAt(page, 'certificate')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
@@ -71,7 +71,7 @@ it('an exam is taken by keyboard, passed, and leads to a certificate', async () 
 it('an exam goes on after its tab was killed in a room, and its evidence shows what was changed in it', async () => {
   const killed = await newPage(await workerBrowser());
   await killed.goto(`${inject('baseUrl')}#/practice/availability`);
-  await killed.getByRole('button', { name: 'Begin the exam' }).click();
+  await killed.getByRole('button', { name: 'Start exam' }).click();
   await killed.getByText('Task 1 of 27').waitFor();
   await answerRight(killed);
   await killed.getByRole('button', { name: 'Task 26, room' }).click();
@@ -91,22 +91,22 @@ it('an exam goes on after its tab was killed in a room, and its evidence shows w
   const page = await killed.context().newPage();
   await page.goto(`${inject('baseUrl')}#/practice/availability`);
   await page.getByRole('button', { name: 'Task 1, done' }).waitFor();
-  await page.getByRole('button', { name: 'Go on in the room' }).click();
+  await page.getByRole('button', { name: 'Resume lab' }).click();
   await page.getByRole('button', { name: '☰ Menu' }).click();
-  await page.getByRole('button', { name: 'Keys and help' }).waitFor();
+  await page.getByRole('button', { name: 'Help and shortcuts' }).waitFor();
   expect(await page.getByRole('button', { name: 'Handbook' }).count()).toBe(0);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Finish this room' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Finish this room' }).click();
-  await page.getByText('This room is done.').waitFor();
+  await page.getByRole('button', { name: 'Finish lab' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Finish lab' }).click();
+  await page.getByText('You have finished this lab.').waitFor();
   await end(page);
-  await page.getByRole('heading', { name: 'Not passed' }).waitFor();
+  await page.getByRole('heading', { name: 'Failed' }).waitFor();
   expect(await lookAt(page, 'result of an exam')).toEqual([]);
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save the evidence' }).click();
+  await page.getByRole('button', { name: 'Save evidence file' }).click();
   const text = readFileSync(await (await saving).path(), 'utf8');
-  await page.getByRole('link', { name: 'Look back at the room' }).click();
-  await page.getByRole('heading', { name: 'The run so far' }).waitFor();
+  await page.getByRole('link', { name: 'View lab debrief' }).click();
+  await page.getByRole('heading', { name: 'Run in progress' }).waitFor();
   await page.context().close();
   await checkEvidence(text);
 });

@@ -21,7 +21,7 @@ it.runIf(hasBrowser())(
     await page
       .getByRole('status')
       .filter({ hasText: 'Drag a cable' })
-      .filter({ hasText: 'F9 leads there.' })
+      .filter({ hasText: 'Press F9 to move to the highlighted control.' })
       .waitFor();
 
     expect(await followCoach(page)).toMatch(/NODE2 · NIC1.*Plug in.*power/is);

@@ -43,14 +43,14 @@ it('GOexchange sees one virtual server, ignores the one that fails over, and is 
   expect(await tree.textContent()).not.toContain('EVS');
 
   // Scenario 2: NODE2 fails before the job begins.
-  await skipUntil(hands, 'The stores of EVS1 are maintained');
+  await skipUntil(hands, 'Complete maintenance on the EVS1 stores');
   await hands.selectRow(tree, 'History');
   await hands.openRow(list, 'Maintenance 1');
   const report = await window.getByRole('region', { name: 'Report' }).textContent();
   expect(report).toMatch(/Completed.*but ignoredEVS2.*Mailbox Store \(EVS1\)/s);
   expect(report).not.toContain('Store (EVS2)');
   await page.keyboard.press('Escape');
-  await hands.command(window, tree, 'NODE1', ['Licence Wizard...']);
+  await hands.command(window, tree, 'NODE1', ['License Wizard...']);
   await hands.press(window.getByRole('radio', { name: 'EVS2' }));
   expect(await offered(window)).toEqual(['EVS1', 'EVS2']);
   await next(hands, window);
@@ -59,7 +59,7 @@ it('GOexchange sees one virtual server, ignores the one that fails over, and is 
   await hands.command(window, list, 'Maintenance 1', ['Run Now']);
   await window.getByText('120 users of EVS2 have no mail').waitFor();
   await answer(hands, window, 'Yes');
-  await skipUntil(hands, 'The stores of EVS2 are maintained');
+  await skipUntil(hands, 'Complete maintenance on the EVS2 stores');
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

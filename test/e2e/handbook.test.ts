@@ -23,15 +23,15 @@ it('the handbook is searched, read, and tried in a room that leads back to it', 
   await page.getByRole('searchbox', { name: 'Search' }).fill('1049');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await reading(page, 'Address and network name');
-  await page.getByRole('link', { name: 'Try it in a room' }).press('Enter');
+  await reading(page, 'IP address and network name');
+  await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
   const figures = () => page.getByRole('banner').textContent();
   await page.getByRole('button', { name: 'Do it: 1.' }).waitFor();
   expect(await figures()).toMatch(/without mail\D*500/i);
   await page.getByRole('button', { name: 'Do it: 1.' }).press('Enter');
   await expect.poll(figures).toMatch(/without mail\D*0/i);
   await page.getByRole('link', { name: 'Back', exact: true }).click();
-  await reading(page, 'Address and network name');
+  await reading(page, 'IP address and network name');
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });
@@ -46,7 +46,7 @@ it('consoles and events open their pages over a run, which waits and stays as it
   await page.getByRole('radio').nth(1).click();
   const paused = page.getByRole('radio', { name: 'Pause', includeHidden: true });
   await desk.press('Help on Event Viewer (F1)');
-  await reading(page, 'Reading the event logs');
+  await reading(page, 'Event logs');
   expect(await paused.isChecked()).toBe(true);
   await desk.escape();
   await expect.poll(() => paused.isChecked()).toBe(false);
@@ -57,7 +57,7 @@ it('consoles and events open their pages over a run, which waits and stays as it
   await reading(page, 'Regroup');
   await page.getByRole('article').getByRole('link', { name: 'Arbitration' }).press('Enter');
   await reading(page, 'Arbitration');
-  expect(await page.getByRole('link', { name: 'Try it in a new tab' }).getAttribute('target')).toBe('_blank');
+  expect(await page.getByRole('link', { name: 'Start in a new tab' }).getAttribute('target')).toBe('_blank');
   await desk.escape();
   await page.getByRole('dialog', { name: 'Event Properties' }).locator('button:focus').waitFor();
   await desk.press('OK');
@@ -66,7 +66,7 @@ it('consoles and events open their pages over a run, which waits and stays as it
   await desk.press('OK');
   await page.getByRole('treegrid').getByText('NODE1', { exact: true }).last().click();
   await page.keyboard.press('F1');
-  await reading(page, 'States of a node');
+  await reading(page, 'Node states');
   expect(page.url()).toBe(address);
   await page.context().close();
 });
@@ -74,9 +74,9 @@ it('consoles and events open their pages over a run, which waits and stays as it
 it('a debrief leads to the pages about what happened', async () => {
   const page = await open('#/course');
   await importRun(page, won());
-  const list = page.getByRole('region', { name: 'Read up in the handbook' });
-  await list.getByRole('link', { name: 'A failover, second by second' }).press('Enter');
-  await page.getByRole('img', { name: 'Where the time goes' }).waitFor();
+  const list = page.getByRole('region', { name: 'Related handbook topics' });
+  await list.getByRole('link', { name: 'Failover timeline' }).press('Enter');
+  await page.getByRole('img', { name: 'Failover stages' }).waitFor();
   await page.keyboard.press('Escape');
   await list.locator('a:focus').waitFor();
   expect(page.url()).toContain('#/debrief/');
@@ -104,7 +104,7 @@ it('the skills lead to what is to be done today', async () => {
   await page.getByRole('link', { name: 'Skills', exact: true }).click();
   await page.getByRole('meter', { name: 'cabling' }).waitFor();
   await page.getByRole('link', { name: 'Today: The first five minutes' }).click();
-  await page.getByRole('heading', { level: 1, name: 'The first five minutes' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Your first failover' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

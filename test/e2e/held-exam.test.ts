@@ -44,9 +44,9 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 async function sitDown(pin: string, name: string): Promise<Page> {
   const page = await newPage(browser);
   await page.goto(`${server.url}/#/class/${pin}`);
-  await page.getByLabel('Your name in the class').fill(name);
+  await page.getByLabel('Your name').fill(name);
   await page.keyboard.press('Enter');
-  await button(page, 'Begin the exam').press('Enter');
+  await button(page, 'Start exam').press('Enter');
   await page.getByText('Task 1 of 27').waitFor();
   return page;
 }
@@ -116,11 +116,11 @@ it('ten take an exam: one in a tab that is killed, one with extra time, and a qu
   await again.goto(`${server.url}/#/class/${pin}`);
   await again.locator('.question input:checked').waitFor();
   // Time is up for all but one, whose answers count now.
-  await again.getByRole('heading', { name: 'Not passed' }).waitFor();
+  await again.getByRole('heading', { name: 'Failed' }).waitFor();
   await answerOne(bert);
-  await button(bert, 'End the exam').press('Enter');
-  await bert.getByRole('dialog').getByRole('button', { name: 'End the exam' }).press('Enter');
-  await bert.getByRole('heading', { name: 'Not passed' }).waitFor();
+  await button(bert, 'End exam').press('Enter');
+  await bert.getByRole('dialog').getByRole('button', { name: 'End exam' }).press('Enter');
+  await bert.getByRole('heading', { name: 'Failed' }).waitFor();
   const { candidates } = await line.ask<HeldOverview>('GET', `trainer/exams/${id}`);
   expect(candidates).toHaveLength(10);
   const seat = candidates.find(({ name }) => name === 'Bert')?.id;
@@ -135,17 +135,17 @@ it('ten take an exam: one in a tab that is killed, one with extra time, and a qu
   expect(before[0]?.evidence.result.points).toBeGreaterThan(before[1]?.evidence.result.points ?? 1000);
   const check = await newPage(browser);
   await check.goto(`${server.url}/#/certificate/${before[1]?.code}`);
-  await check.getByText('Valid: this server has issued it.').waitFor();
+  await check.getByText('This certificate is valid and was issued by this server.').waitFor();
 
   await untilReviewIsDrawn(again, extended);
   await button(again, 'Appeal').first().press('Enter');
   await again.keyboard.type('The question is unclear.');
   await again.keyboard.press('Enter');
-  await again.getByText('The trainer has not answered yet.').waitFor();
+  await again.getByText('The instructor has not responded yet.').waitFor();
   await button(desk, /^Look into it: Anna/).press('Enter');
-  await desk.getByLabel('Your answer, which the candidate reads').fill('It is.');
+  await desk.getByLabel('Your response to the candidate').fill('It is.');
   expect(await lookAt(desk, 'appeal')).toEqual([]);
-  await button(desk, 'Withdraw the task').press('Enter');
+  await button(desk, 'Withdraw task').press('Enter');
   await again.getByText('Your exam was marked anew since you last looked.').waitFor();
   const after = await Promise.all(eight.map((one) => one.result()));
   for (const [index, { evidence }] of after.entries())

@@ -45,10 +45,10 @@ describe('a virtual server at the end of its life', () => {
       'Remove',
     );
     await next(hands, setup);
-    await setup.getByText('Virtual servers of the cluster').waitFor();
+    await setup.getByText('Virtual servers in the cluster').waitFor();
     await next(hands, setup);
     await next(hands, setup);
-    await skipWork(hands, setup.getByText('Exchange is removed from NODE3.'));
+    await skipWork(hands, setup.getByText('Exchange has been removed from NODE3.'));
     const { log } = await exportRun(page);
     expect(log.slice(-2).map(({ command }) => command)).toEqual([
       { type: 'removeVirtualServer', resource: 'EVS3 System Attendant' },

@@ -16,7 +16,7 @@ it('shows the errors in a lesson, and loads one with warnings only after confirm
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
   await page.getByLabel('Level').selectOption('06-somebody-elses-cluster');
-  await page.getByRole('button', { name: 'Make the class' }).click();
+  await page.getByRole('button', { name: 'Create class' }).click();
   await page.getByRole('button', { name: texts.desk.plan }).click();
   const dialog = page.getByRole('dialog');
   const choose = (target: string) => {

@@ -26,10 +26,10 @@ describe('a majority instead of a quorum disk', () => {
     const page = await newPage(browser, { reducedMotion: true, viewport: VIEWPORTS.phone });
     const hands = pointerHands(page);
     await page.goto(`${inject('baseUrl')}#/course`);
-    await page.getByRole('region', { name: 'Row C: designs' }).waitFor();
+    await page.getByRole('region', { name: 'Row C: Cluster design' }).waitFor();
     // On a phone the rows are far below one another; a list at the top leads to them.
     await hands.press(page.getByRole('navigation', { name: 'Rows' }).getByRole('button', { name: /^Row C/ }));
-    const row = page.getByRole('heading', { name: 'Row C: designs' });
+    const row = page.getByRole('heading', { name: 'Row C: Cluster design' });
     expect(await row.evaluate((element) => element === element.ownerDocument.activeElement)).toBe(true);
     expect((await row.boundingBox())?.y).toBeLessThan(100);
     await page.setViewportSize(VIEWPORTS.laptop);
@@ -67,7 +67,7 @@ describe('a majority instead of a quorum disk', () => {
     await hands.command(window, list, 'Disk Q:', ['Delete']);
     await answer(hands, window, 'Yes');
 
-    const done = objectiveDone(hands, 'The quorum disk has failed and nobody has noticed');
+    const done = objectiveDone(hands, 'Survive the failure of the quorum disk');
     while (!(await done.isVisible())) await hands.press(button(page, 'Next event'));
     const lost = page
       .locator('.top-value')

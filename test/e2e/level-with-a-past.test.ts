@@ -34,15 +34,15 @@ describe('level 02 is played by keyboard', () => {
     const viewer = await openConsole(hands, 'NODE1', ['Administrative Tools', 'Event Viewer']);
     const formed = viewer.getByRole('row').filter({ hasText: '1061' }).filter({ hasText: '3/10/05' });
     await formed.first().waitFor();
-    await hands.press(page.getByRole('button', { name: 'Back to the room' }));
+    await hands.press(page.getByRole('button', { name: 'Back to rack room' }));
 
     for (const [from, to] of SECOND_WAYS) await hands.connect(from, to);
-    await objectiveDone(hands, 'Nothing stands alone any more').waitFor();
+    await objectiveDone(hands, 'Eliminate the single points of failure').waitFor();
     // From event to event: the strip fails, and a minute later it is known that nobody felt it.
-    const toDebrief = page.getByRole('link', { name: 'Go to the debrief' });
+    const toDebrief = page.getByRole('link', { name: 'View debrief' });
     while (!(await toDebrief.isVisible())) await hands.press(button(page, 'Next event'));
     await hands.press(toDebrief);
-    await page.getByRole('heading', { level: 1, name: 'Level won' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
 
     const saved = await exportRun(hands);
     const replayed = replay(saved.path);

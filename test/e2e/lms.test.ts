@@ -34,11 +34,11 @@ it('a level is begun in a learning platform, goes on at another computer, and it
   const url = await lms.open();
   const first = await sitDown(url);
   await first.game.getByRole('button', { name: 'Enter the room' }).click();
-  await first.game.getByRole('button', { name: 'Open the wiring list' }).click();
+  await first.game.getByRole('button', { name: 'Open wiring list' }).click();
   await first.game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
-  await first.game.getByRole('listbox', { name: 'Where to' }).selectOption({ label: 'LAN-SW1 · 3' });
+  await first.game.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
   await first.page.keyboard.press('Enter');
-  await first.game.getByText('16 cables are plugged in.').waitFor();
+  await first.game.getByText('16 cables are connected.').waitFor();
   await expect.poll(() => String(lms.kept?.cmi['suspend_data']).length).toBeGreaterThan(50);
   expect(core(lms)).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
   const crashed = first.page.waitForEvent('crash');
@@ -46,14 +46,14 @@ it('a level is begun in a learning platform, goes on at another computer, and it
   await crashed;
 
   const { page, game } = await sitDown(url);
-  await game.getByRole('button', { name: 'Go on' }).click();
-  await game.getByText('16 cables are plugged in.').waitFor();
+  await game.getByRole('button', { name: 'Continue' }).click();
+  await game.getByText('16 cables are connected.').waitFor();
   lms.isDown = true;
-  await game.getByRole('button', { name: 'Open the wiring list' }).click();
-  await game.getByRole('button', { name: 'Press the power button of NODE2' }).click();
+  await game.getByRole('button', { name: 'Open wiring list' }).click();
+  await game.getByRole('button', { name: 'Press the power button on NODE2' }).click();
   await game.getByText('has not yet arrived').waitFor();
   lms.isDown = false;
-  await game.getByText('The learning platform has your latest result.').waitFor();
+  await game.getByText('The learning platform has received your latest result.').waitFor();
   // Whatever happens in the room slows the clock down again.
   const hurry = () => game.getByRole('radio', { name: '60 times' }).press('Space');
   await expect.poll(() => hurry().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');

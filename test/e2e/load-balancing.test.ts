@@ -78,7 +78,7 @@ describe('the wizards of Network Load Balancing Manager', () => {
   it('stop where something is wrong, say what, and change nothing when they are cancelled', async () => {
     const { page, hands, wizard, open } = await begin(pointerHands);
     await open('New...');
-    await refused(wizard, 'This is still missing: IP address.');
+    await refused(wizard, 'Specify the IP address.');
     await parameters(hands, wizard);
     await hands.write(field(wizard, 'Full Internet name'), 'mail');
     await refused(wizard, /is no full Internet name/);
@@ -94,7 +94,7 @@ describe('the wizards of Network Load Balancing Manager', () => {
     await next(hands, wizard);
     await hands.write(field(wizard, 'Host'), 'NOBODY');
     await hands.press(button(wizard, 'Connect'));
-    await wizard.getByText('Nobody answers to this name.').waitFor();
+    await wizard.getByText('The specified host cannot be reached.').waitFor();
     await connect(hands, wizard, 'NODE1');
     await refused(wizard, /is a node of a server cluster/);
     await connect(hands, wizard, 'WEB1');
@@ -175,7 +175,10 @@ async function refusePriority(hands: Hands, wizard: Locator): Promise<void> {
   const priority = wizard.getByRole('textbox', { name: /^Priority/ });
   await hands.write(priority, '1');
   await hands.page.keyboard.press('Tab');
-  await refused(wizard, 'Another host has the priority 1. Each has its own.');
+  await refused(
+    wizard,
+    'Priority 1 is already assigned to another host. Each host must have a unique priority.',
+  );
   await hands.write(priority, '2');
   await hands.page.keyboard.press('Tab');
 }

@@ -34,7 +34,7 @@ describe('a file that does not arrive', () => {
   afterEach(() => page.context().close());
 
   const go = (hash: string) => page.evaluate(`location.hash = ${JSON.stringify(hash)}`);
-  const rebuild = () => page.getByRole('button', { name: 'Rebuild the view' }).click();
+  const rebuild = () => page.getByRole('button', { name: 'Reload view' }).click();
 
   const roomStands = () =>
     page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
@@ -47,7 +47,7 @@ describe('a file that does not arrive', () => {
   ])('$kind comes when the view is built again', async ({ files }) => {
     const lost = await lose(page, files);
     await go(`#/brief/${LEVEL}`);
-    await page.getByRole('button', { name: 'Rebuild the view' }).waitFor();
+    await page.getByRole('button', { name: 'Reload view' }).waitFor();
     await lost.restore();
     await rebuild();
     await page.getByText('Enter the room').waitFor();
@@ -63,11 +63,11 @@ describe('a file that does not arrive', () => {
     );
     const lost = await lose(page, files);
     await page.getByRole('complementary').getByRole('button', { name: 'Screen of NODE1' }).click();
-    await page.getByRole('button', { name: 'Rebuild the view' }).waitFor();
+    await page.getByRole('button', { name: 'Reload view' }).waitFor();
     await lost.restore();
     await rebuild();
     await new Desk(page).start('Administrative Tools', 'Disk Management');
-    await page.getByRole('listbox', { name: 'Disks of NODE1' }).waitFor();
+    await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
     const styles = await page.evaluate('Array.from(document.styleSheets, ({ href }) => href)');
     expect(styles).toContainEqual(expect.stringMatching(/console-[^/]*\.css$/));
   });
@@ -86,7 +86,7 @@ describe('a file that does not arrive', () => {
   it('the room’s code that a link into the room did not get comes when the page is loaded again', async () => {
     const lost = await lose(page, /scene[^/]*\.js$/);
     await goAnew(page, inject('baseUrl'), `#/play/${LEVEL}?seed=7`);
-    const reload = page.locator('.room-unavailable').getByRole('button', { name: 'Load the page again' });
+    const reload = page.locator('.room-unavailable').getByRole('button', { name: 'Reload page' });
     await reload.waitFor();
     await lost.restore();
     // The wiring list, which takes over from the room, lies above it.

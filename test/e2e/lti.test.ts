@@ -41,10 +41,10 @@ it('a learner without a name plays in a frame of his course, chooses a name and 
   const page = await newPage(browser);
   await page.goto(`${platform.url.replace('127.0.0.1', HOST)}/course`);
   const frame = page.frameLocator('iframe');
-  await frame.getByText('The trainer has all that you did.').waitFor();
+  await frame.getByText('Progress synced').waitFor();
   await frame.getByText('You are #1').waitFor();
   await frame.getByRole('button', { name: 'Choose a name' }).click();
-  await frame.getByLabel('Your name in the class').fill('Cleo');
+  await frame.getByLabel('Your name').fill('Cleo');
   await page.keyboard.press('Enter');
   await frame.getByText('You are Cleo').waitFor();
   expect(page.frames()[1]?.url()).toMatch(/#\/class\/\d{6}$/);
@@ -57,7 +57,7 @@ it('a learner who gives his run up gets a new one, and not the old one back from
   const page = await newPage(browser);
   const launched = await platform.launch({ claims: { sub: 'learner-2' } });
   await page.goto(new URL(launched.headers.get('location') ?? '', launched.url).href);
-  await page.getByText('The trainer has all that you did.').waitFor();
+  await page.getByText('Progress synced').waitFor();
   const clock = page.getByRole('banner').getByRole('definition').first();
   const beginning = await clock.textContent();
   const seatToldOf = async () => {
@@ -69,7 +69,7 @@ it('a learner who gives his run up gets a new one, and not the old one back from
   await page.getByRole('radio', { name: '60 times' }).click();
   await expect.poll(seatToldOf, { timeout: 30_000 }).not.toMatchObject({ now: 0 });
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByText('Give up and start again').click();
+  await page.getByText('Restart level').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Start again' }).click();
   await expect.poll(seatToldOf, { timeout: 30_000 }).toMatchObject({ kept: { attempt: 2 }, now: 0 });
   expect(await clock.textContent()).toBe(beginning);

@@ -42,7 +42,7 @@ describe('a page under which the server gets a new build', () => {
     address.deploy();
     await page.clock.fastForward('02:00');
     await page.evaluate('document.dispatchEvent(new Event("visibilitychange"))');
-    await page.getByRole('button', { name: 'Load the new version' }).click();
+    await page.getByRole('button', { name: 'Update now' }).click();
     await isNext();
   });
 
@@ -59,18 +59,18 @@ describe('a page under which the server gets a new build', () => {
       page,
       until((command) => command.type === 'createCluster'),
     );
-    await page.getByRole('button', { name: 'Open the wiring list' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
-    await page.getByText('15 cables are plugged in.').waitFor();
+    await page.getByText('15 cables are connected.').waitFor();
     await settle();
     address.deploy();
     await page.getByRole('complementary').getByRole('button', { name: 'Screen of NODE1' }).click();
     await isNext();
-    await page.getByText('15 cables are plugged in.').waitFor();
+    await page.getByText('15 cables are connected.').waitFor();
     const desk = new Desk(page);
     await desk.screenOf('NODE1');
     await desk.start('Administrative Tools', 'Disk Management');
-    await page.getByRole('listbox', { name: 'Disks of NODE1' }).waitFor();
+    await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
     expect(page.url()).toContain(LEVEL);
     expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
   });

@@ -20,12 +20,12 @@ it('on call, users, a colleague and the manager write; she is muted, and a techn
   expect(await pager.getByText('There is no spare').count()).toBe(0);
   expect(await lookAt(page, 'on call', '.side-pager')).toEqual([]);
 
-  await pager.getByRole('checkbox', { name: 'Mute the manager' }).press('Space');
+  await pager.getByRole('checkbox', { name: 'Mute manager' }).press('Space');
   await expect.poll(() => pager.getByText('Your manager').count()).toBe(0);
   await pager.getByRole('button', { name: 'Call a technician' }).press('Enter');
-  await page.getByLabel('What is wrong?').selectOption('logDriveFull');
+  await page.getByLabel('Problem').selectOption('logDriveFull');
   await page.getByRole('button', { name: 'Call', exact: true }).press('Enter');
-  await pager.getByText('Somebody is on the way').waitFor();
+  await pager.getByText('A technician is on the way').waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

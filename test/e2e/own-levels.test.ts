@@ -28,13 +28,13 @@ function zipOf(folder: string, change: (text: string, name: string) => string = 
 
 async function chooseZip(page: Page, buffer: Buffer): Promise<void> {
   const file = { name: 'my-level.zip', mimeType: 'application/zip', buffer };
-  await page.getByLabel('Import a zip file').last().setInputFiles(file);
+  await page.getByLabel('Import ZIP file').last().setInputFiles(file);
 }
 
 async function openCourse(): Promise<Page> {
   const page = await newPage(browser, { reducedMotion: true });
   await page.goto(`${baseUrl}#/course`);
-  await page.getByRole('heading', { name: 'Your levels' }).waitFor();
+  await page.getByRole('heading', { name: 'Custom levels' }).waitFor();
   return page;
 }
 
@@ -49,7 +49,7 @@ test('a level from a zip is played and won beside the built-in one of the same n
   );
   await page.getByText('1 level was imported.').waitFor();
   const card = page.getByRole('article', { name: title });
-  await card.getByText('Your level 00').waitFor();
+  await card.getByText('Custom level 00').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
   await card.getByRole('link', { name: 'Briefing' }).click();
@@ -62,7 +62,7 @@ test('a level from a zip is played and won beside the built-in one of the same n
   await page.goto(`${baseUrl}#/course`);
   await card.getByText('Gold').waitFor();
   // The built-in level has not been played.
-  await page.getByRole('article', { name: 'The first five minutes' }).getByText('not won yet').waitFor();
+  await page.getByRole('article', { name: 'Your first failover' }).getByText('not won yet').waitFor();
 
   const exported = page.waitForEvent('download');
   await card.getByRole('button', { name: 'Export' }).click();
@@ -84,20 +84,20 @@ test('a level from a zip is played and won beside the built-in one of the same n
 
 test('a folder is taken as well, with a question before it replaces what is there, and proved', async () => {
   const page = await openCourse();
-  const folder = page.getByLabel('Import a folder').last();
+  const folder = page.getByLabel('Import folder').last();
   await folder.setInputFiles(RELEASED);
-  await page.getByText('Your level 05').waitFor();
+  await page.getByText('Custom level 05').waitFor();
   await folder.setInputFiles(RELEASED);
   await page.getByRole('dialog').getByText('You have this already: A log that lies.').waitFor();
   await page.getByRole('button', { name: 'Replace' }).click();
   await page.getByText('1 level was imported.').waitFor();
 
-  await page.getByRole('button', { name: 'Prove it' }).click();
+  await page.getByRole('button', { name: 'Validate' }).click();
   const proof = page.getByRole('region', { name: 'Proof' });
   await proof.getByText(/run \d+ of \d+/).waitFor();
   await proof.getByRole('button', { name: 'Stop' }).click();
   await proof.waitFor({ state: 'detached' });
-  await page.getByRole('button', { name: 'Prove it' }).click();
+  await page.getByRole('button', { name: 'Validate' }).click();
   await proof.getByText('Proved: the solution wins with gold on 25 seeds').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
@@ -109,14 +109,16 @@ test('mistakes are told with file, line and remedy, and nothing is kept', async 
   await chooseZip(page, zipOf('levels/00-first-five-minutes', wrong));
   const problems = page.getByRole('alert');
   await problems.getByText('my-level/level.yaml:9:12').waitFor();
-  await problems.getByText('1.000 can be read as a small number or as 1000.').waitFor();
+  await problems
+    .getByText('1.000 is ambiguous. It could be either a decimal number or the whole number 1000.')
+    .waitFor();
   const long = (text: string, name: string) =>
     name === 'level.yaml' ? text.replace(/^id: .*$/m, `id: 31-${'long'.repeat(20)}`) : text;
   await chooseZip(page, zipOf('levels/00-first-five-minutes', long));
   await problems.getByText('must be ≤ 60').waitFor();
   await chooseZip(page, Buffer.from('no zip at all'));
-  await problems.getByText('This is no zip file, or it is damaged.').waitFor();
+  await problems.getByText('The file is damaged or is not a ZIP archive.').waitFor();
   await chooseZip(page, Buffer.from(zipSync({ 'holidays.txt': strToU8('') })));
   await problems.getByText('The file level.yaml is missing.').waitFor();
-  expect(await page.getByText('Your level 00').count()).toBe(0);
+  expect(await page.getByText('Custom level 00').count()).toBe(0);
 });

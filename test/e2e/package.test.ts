@@ -44,7 +44,7 @@ describe('the package, installed in an empty folder', () => {
     await page.goto(`${address}#/play/01-first-cluster?seed=7`);
     await page.getByRole('radio', { name: 'Pause' }).click();
     await pointerHands(page).connect('NODE1/nic1', 'LAN-SW1/2');
-    await page.getByText('4 cables are plugged in.').waitFor();
+    await page.getByText('4 cables are connected.').waitFor();
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });
@@ -110,9 +110,9 @@ describe('the package, installed in an empty folder', () => {
       return (await trainer.desks(bert.seat.classId)).map(({ row }) => row?.outcome);
     };
     await expect.poll(skipAhead, { timeout: 180_000, interval: 200 }).toEqual(['won', 'won']);
-    await instructor.getByRole('link', { name: 'Look back together' }).click();
+    await instructor.getByRole('link', { name: 'Class debrief' }).click();
     for (const name of ['Anna', 'Bert'])
-      await instructor.getByRole('img', { name: new RegExp(`Outages of ${name}: \\d`) }).waitFor();
+      await instructor.getByRole('img', { name: new RegExp(`Outages for ${name}: \\d`) }).waitFor();
     expect([...pageProblems(instructor), ...pageProblems(anna)]).toEqual([]);
   });
 });
@@ -136,7 +136,7 @@ async function createUnpluggedCase(page: Page): Promise<string> {
   const level = levelCalled('28-the-red-light');
   for (;;) {
     await page.getByLabel('Level').selectOption(level.id);
-    await page.getByRole('button', { name: 'Make the class' }).click();
+    await page.getByRole('button', { name: 'Create class' }).click();
     const pin = await shownPin(page);
     if (dealLevel(level, Number(pin)).drawn?.includes('plug')) return pin;
     await page.getByRole('link', { name: 'All classes' }).click();

@@ -39,12 +39,12 @@ describe('the built game as a plain site', () => {
     const desk = new Desk(page);
     await desk.screenOf('NODE1');
     await desk.start('Administrative Tools', 'Disk Management');
-    await page.getByRole('listbox', { name: 'Disks of NODE1' }).waitFor();
+    await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
     expect(await forbidden(page)).toEqual([]);
     await goAnew(page, site.url, '#/play/09-from-the-catalogue?seed=7');
     await page.getByRole('radio', { name: 'Pause' }).click();
     await pointerHands(page).connect('NODE1/nic1', 'LAN-SW1/2');
-    await page.getByText('4 cables are plugged in.').waitFor();
+    await page.getByText('4 cables are connected.').waitFor();
     await page.getByRole('button', { name: 'Parts shelf' }).click();
     await page.locator('.parts-picture').first().waitFor();
     expect(await forbidden(page)).toEqual([]);

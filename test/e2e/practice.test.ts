@@ -24,7 +24,7 @@ it('questions are answered by keyboard, explained, and come back when they were 
   expect(await lookAt(page, 'an answer')).toEqual([]);
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Answer', exact: true }).waitFor();
-  await page.getByRole('button', { name: 'Enough for now' }).click();
+  await page.getByRole('button', { name: 'End practice' }).click();
   await page.getByText('Migration from Exchange 5.5').waitFor();
   await page.reload();
   await page

@@ -26,18 +26,18 @@ describe('a run that was put aside', () => {
       page,
       until(({ type }) => type === 'createCluster'),
     );
-    await page.getByRole('button', { name: 'Open the wiring list' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
-    await page.getByText('15 cables are plugged in.').waitFor();
+    await page.getByText('15 cables are connected.').waitFor();
     await page.getByRole('button', { name: '☰ Menu' }).click();
-    await page.getByRole('button', { name: 'Give up and start again' }).click();
+    await page.getByRole('button', { name: 'Restart level' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Start again' }).click();
-    await page.getByText('15 cables are plugged in.').waitFor({ state: 'detached' });
-    await page.getByRole('button', { name: 'Open the wiring list' }).click();
-    await page.getByRole('button', { name: 'Press the power button of DC1' }).click();
+    await page.getByText('15 cables are connected.').waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await page.getByRole('button', { name: 'Press the power button on DC1' }).click();
     await untilRunIsKept(page);
     await goAnew(page, inject('baseUrl'), '#/course');
-    await page.getByText('1 run put aside').click();
+    await page.getByText('1 archived run').click();
   });
   afterEach(() => page.context().close());
 
@@ -45,9 +45,9 @@ describe('a run that was put aside', () => {
 
   it('can be opened again, and the other one takes its place', async () => {
     await list().getByRole('button', { name: 'Open' }).click();
-    await page.getByText('15 cables are plugged in.').waitFor();
+    await page.getByText('15 cables are connected.').waitFor();
     await page.goBack();
-    await page.getByText('1 run put aside').waitFor();
+    await page.getByText('1 archived run').waitFor();
   });
 
   it('can be exported and deleted', async () => {
@@ -59,12 +59,12 @@ describe('a run that was put aside', () => {
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
     await list().waitFor({ state: 'detached' });
     await page.reload();
-    await page.getByRole('link', { name: 'Go on' }).waitFor();
+    await page.getByRole('link', { name: 'Continue' }).waitFor();
     expect(await list().count()).toBe(0);
   });
 
   it('leaves the clock standing that runs when one goes back', async () => {
-    await page.getByRole('link', { name: 'Go on' }).click();
+    await page.getByRole('link', { name: 'Continue' }).click();
     await page.getByRole('radio', { name: '60 times' }).click();
     await page.goBack();
     await page.getByRole('heading', { name: 'Course map' }).waitFor();

@@ -10,7 +10,7 @@ import { exportRun, importRun } from '../support/screens/visitor.ts';
 const PATIENTLY = { timeout: 30_000 } as const;
 
 const PLAYABLE = () => performance.getEntriesByName('room-playable').length > 0;
-const CABLES = (count: number): string => `${count} cables are plugged in.`;
+const CABLES = (count: number): string => `${count} cables are connected.`;
 
 async function openGame(browser: Browser): Promise<Page> {
   const page = await newPage(browser, { reducedMotion: true });
@@ -72,13 +72,13 @@ describe('the room in the game', () => {
     await expect.poll(width, PATIENTLY).toBeGreaterThan(whole * 1.2);
     await press('Zoom out');
     await expect.poll(width, PATIENTLY).toBeLessThan(whole * 1.05);
-    await page.getByRole('combobox', { name: 'Look at…' }).selectOption('NODE2');
+    await page.getByRole('combobox', { name: 'Zoom to…' }).selectOption('NODE2');
     await expect.poll(width, PATIENTLY).toBeGreaterThan(whole * 1.3);
-    await press('Whole room');
+    await press('All racks');
     await expect.poll(width, PATIENTLY).toBeLessThan(whole * 1.01);
-    await press('Show the Front');
+    await press('Front view');
     await expect.poll(isAway, PATIENTLY).toBe(true);
-    await press('Show the Rear');
+    await press('Rear view');
     await expect.poll(isAway, PATIENTLY).toBe(false);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
@@ -103,13 +103,13 @@ describe('the room in the game', () => {
     await importRun(page, recoveryBefore('replaceSystemDisk'));
     await page.waitForFunction(PLAYABLE);
     await tool(page, 'Port names').click();
-    await tool(page, 'Show the Front').click();
+    await tool(page, 'Front view').click();
     const isHidden = (label: string): Promise<boolean> =>
       page.locator(label).evaluate((element: HTMLElement) => element.hidden === true);
     await expect.poll(() => isHidden(DISK), PATIENTLY).toBe(false);
     const disk = await spotOf(page, DISK);
     await page.mouse.click(disk.x, disk.y);
-    await page.getByText('NODE1 has a new, empty system disk.').first().waitFor();
+    await page.getByText('A new, blank system disk was installed in NODE1.').first().waitFor();
     // The disk is no longer dead, so there is nothing to take it by.
     await expect.poll(() => isHidden(DISK), PATIENTLY).toBe(true);
     const power = await spotOf(page, '[data-power="dev:NODE2"]');
@@ -122,7 +122,7 @@ describe('the room in the game', () => {
       { type: 'replaceSystemDisk', node: 'NODE1' },
       { type: 'holdPowerButton', device: 'NODE2' },
     ]);
-    await tool(page, 'Open the wiring list').click();
+    await tool(page, 'Open wiring list').click();
     await page.getByText('NODE2 Server off').waitFor();
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();

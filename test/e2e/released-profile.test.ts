@@ -34,7 +34,7 @@ describe('who has played the first release', () => {
   it('brings a file of progress along', async () => {
     const page = await visit(browser, baseUrl);
     await importText(page, read('progress'));
-    await page.getByText('Progress imported, with 2 runs.').waitFor();
+    await page.getByText('Your progress and 2 runs were imported.').waitFor();
     await goAnew(page, baseUrl, '#/course');
     await page.getByText('Gold').first().waitFor();
     await page.context().close();

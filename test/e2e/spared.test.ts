@@ -11,10 +11,10 @@ it('names the paused node first, and the failure is played again without it', as
   runScript(session, forgetful, level.setup.deadlineMs + 1);
   const page = await visit(await workerBrowser(), inject('baseUrl'));
   await importRun(page, session);
-  const first = page
-    .getByRole('region', { name: 'What would have spared the minutes' })
-    .getByRole('listitem');
-  await first.getByText('Without that: 856 instead of 103,247 user-minutes.').waitFor();
+  const first = page.getByRole('region', { name: 'Avoidable downtime' }).getByRole('listitem');
+  await first
+    .getByText('A timely fix would have reduced downtime from 103,247 to 856 user-minutes.')
+    .waitFor();
   expect(await first.first().textContent()).toContain('NODE2 was paused from the start.');
   await first.getByRole('button', { name: 'Try it' }).click();
   await page.getByRole('button', { name: 'next' }).waitFor();

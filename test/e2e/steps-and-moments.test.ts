@@ -35,19 +35,19 @@ test('a trainee sees steps tick, the failover that held, the medal, and what com
 
   const now = page.getByRole('region', { name: 'Now' });
   await now.getByText('1 of 2', { exact: true }).waitFor();
-  await now.getByText('NODE2 is switched on and in the cluster').waitFor();
+  await now.getByText('Turn on NODE2 and let it join the cluster').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
   // A room that cannot be drawn opens the wiring list by itself.
-  await page.getByRole('button', { name: 'Press the power button of NODE2' }).click();
+  await page.getByRole('button', { name: 'Press the power button on NODE2' }).click();
   await letPass(page, now.getByText('A server has died, and the users have their mail again'));
-  await letPass(page, page.getByText('NODE1 failed, and NODE2 went on by itself.'));
-  await now.getByText('All objectives are met.').waitFor();
-  await page.getByText('The level is won.').waitFor();
+  await letPass(page, page.getByText('NODE1 failed, and NODE2 took over automatically.'));
+  await now.getByText('You have met all objectives.').waitFor();
+  await page.getByText('You completed the level.').waitFor();
 
-  await page.getByRole('link', { name: 'Go to the debrief' }).click();
+  await page.getByRole('link', { name: 'View debrief' }).click();
   const next = page.getByRole('region', { name: 'What next' });
-  await next.getByText('It builds on “The first five minutes”, which you have won.').waitFor();
+  await next.getByText('This level builds on “The first five minutes”, which you have completed.').waitFor();
   await next.getByRole('link', { name: 'Go to “First cluster”' }).waitFor();
   // The room's code was kept away on purpose.
   expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);

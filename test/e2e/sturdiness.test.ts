@@ -35,16 +35,16 @@ describe('a running game', () => {
       page,
       until((command) => command.type === 'createCluster'),
     );
-    await page.getByRole('button', { name: 'Open the wiring list' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
-    await page.getByText('15 cables are plugged in.').waitFor();
+    await page.getByText('15 cables are connected.').waitFor();
     await page.getByRole('button', { name: 'Names and addresses' }).click();
     await page.getByRole('radio', { name: '10 times' }).click();
     const begun = await clockOf(page);
     await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(begun + 20);
     const [left, leftAt] = [await clockOf(page), Date.now()];
     await page.reload();
-    await page.getByText('15 cables are plugged in.').waitFor();
+    await page.getByText('15 cables are connected.').waitFor();
     // At ten times the pace a second that is lost is ten of the level, and the page may have lived on until it was left.
     const lag = 10 * (1 + (Date.now() - leftAt) / SECOND_MS);
     expect(Math.abs((await clockOf(page)) - left)).toBeLessThanOrEqual(lag);
@@ -90,12 +90,14 @@ describe('a running game', () => {
     const desk = new Desk(page);
     await desk.screenOf('NODE1');
     await desk.start('Administrative Tools', 'Disk Management');
-    await page.getByText('Disk Management has stopped. The servers and your game go on.').waitFor();
+    await page
+      .getByText('Disk Management has stopped working. The servers and your game are not affected.')
+      .waitFor();
     const at = await clockOf(page);
     await page.getByRole('radio', { name: '10 times' }).click();
     await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(at + 5);
     await page.unroute(/disk-management.*\.js/);
-    await desk.press('Open it again');
-    await page.getByRole('listbox', { name: 'Disks of NODE1' }).waitFor();
+    await desk.press('Reopen');
+    await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
   });
 });

@@ -45,7 +45,7 @@ async function openClass() {
   const created = await trainer.makeClass();
   await instructor.goto(`${server.url}/#/trainer/${created.id}`);
   const anna = await joinAs(created.pin, 'Anna');
-  await anna.getByText('The trainer has all that you did.').waitFor();
+  await anna.getByText('Progress synced').waitFor();
   return { ...created, anna };
 }
 
@@ -70,7 +70,7 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   });
   await instructor.getByRole('cell', { name: 'users without mail' }).waitFor();
   await press(anna, /Menu/);
-  await press(anna, 'Give up and start again');
+  await press(anna, 'Restart level');
   await confirm(anna, 'Start again');
   await press(instructor, '2 attempts by Anna');
   await instructor.getByText(/Attempt 1: restarted or undone.*Injected faults:\s1/).waitFor();
@@ -79,10 +79,7 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   expect(await lookAt(instructor, 'attempts')).toEqual([]);
   await instructor.getByRole('link', { name: 'Open debrief Attempt 1' }).press('Enter');
   await instructor.getByRole('link', { name: 'Close attempt 1 by Anna' }).press('Enter');
-  const [file] = await Promise.all([
-    instructor.waitForEvent('download'),
-    press(instructor, 'Results as a table'),
-  ]);
+  const [file] = await Promise.all([instructor.waitForEvent('download'), press(instructor, 'Export CSV')]);
   expect(readFileSync(await file.path(), 'utf8')).toMatch(
     /;2;"Attempt 1: restarted or undone, .*injected faults: 1"/,
   );
@@ -96,8 +93,8 @@ it('a denied request for a taken name costs neither trainee their seat', async (
   await instructor.getByRole('row', { name: /Bert.*not begun/ }).waitFor();
   expect(await lookAt(instructor, 'seat request')).toEqual([]);
   await press(instructor, 'Deny Bert');
-  await anna.getByText('Your request was not granted').waitFor();
-  await press(anna, 'Another name');
+  await anna.getByText('Your request was not approved').waitFor();
+  await press(anna, 'Change name');
   await anna.getByText('You are Anna').waitFor();
   await press(instructor, 'Lock admission');
   await instructor.getByRole('button', { name: 'Unlock admission' }).waitFor();
@@ -106,7 +103,7 @@ it('a denied request for a taken name costs neither trainee their seat', async (
 
 it('a new sitting withholds the review, and waits for a decision on unverifiable labs', async () => {
   await instructor.getByLabel('Exam', { exact: true }).selectOption('availability');
-  await press(instructor, 'Make the sitting');
+  await press(instructor, 'Create session');
   const carla = await finishedCandidate(await shownPin(instructor));
   await carla.getByText('One of your labs could not be verified.').waitFor();
   expect(await lookAt(instructor, 'unverified labs')).toEqual([]);
@@ -115,7 +112,7 @@ it('a new sitting withholds the review, and waits for a decision on unverifiable
     await confirm(instructor, 'Exclude lab');
     await expect.poll(() => instructor.getByRole('alert').count(), { timeout: 30_000 }).toBe(left);
   }
-  await carla.getByText('You passed with 1000 of 1000 points.').waitFor();
+  await carla.getByText('You passed with 1000 out of 1000 points.').waitFor();
   expect(await lookAt(carla, 'withheld review')).toEqual([]);
   await press(instructor, 'Release review');
   await confirm(instructor, 'Release review');
@@ -134,21 +131,21 @@ it('the code printed on a certificate verifies it', async () => {
   await carla.goto(`${server.url}/#/certificate`);
   await carla.getByRole('textbox').fill(labeled[0] ?? '');
   await carla.keyboard.press('Enter');
-  await carla.getByText('Valid: this server has issued it.').waitFor();
+  await carla.getByText('This certificate is valid and was issued by this server.').waitFor();
 });
 
 it('an exam that was finished offline survives a reload and is then submitted', async () => {
   const anna = await joinAs((await trainer.makeSitting()).pin, 'Anna');
-  await press(anna, 'Begin the exam');
+  await press(anna, 'Start exam');
   await anna.getByText('Task 1 of').waitFor();
   await anna.route(`${server.url}/class/**`, (route) => route.abort());
-  await press(anna, 'End the exam');
-  await confirm(anna, 'End the exam');
+  await press(anna, 'End exam');
+  await confirm(anna, 'End exam');
   await anna.getByText('Leave this page open').waitFor();
   await anna.reload();
   await anna.getByText('Leave this page open').waitFor();
   await anna.unrouteAll();
-  await anna.getByRole('heading', { name: 'Not passed' }).waitFor();
+  await anna.getByRole('heading', { name: 'Failed' }).waitFor();
 });
 
 it('the join form says who will see the name', async () => {
@@ -169,6 +166,6 @@ it('the instructor changes the password and stays signed in', async () => {
   await instructor.getByText('Password changed.').waitFor();
   server.password = 'Quorum disk';
   await trainer.logOn(server.password);
-  await press(instructor, 'Make the class');
+  await press(instructor, 'Create class');
   expect(await shownPin(instructor)).toMatch(/^\d{6}$/);
 });

@@ -6,7 +6,7 @@ import { exportRun, importRun, LEVEL, leaveRoomUndrawn } from '../support/screen
 import { type SecondAddress, secondAddress } from '../support/second-address.ts';
 
 const halfWay = () => until(({ type }) => type === 'createCluster');
-const elsewhere = (page: Page) => page.getByText('This game is open in another tab');
+const elsewhere = (page: Page) => page.getByText('This run is open in another tab');
 const inRoom = (page: Page) => page.getByRole('radiogroup').waitFor();
 const unplug = async (page: Page, port: string) => {
   await page.getByRole('button', { name: `Unplug ${port}`, exact: true }).click();
@@ -54,7 +54,7 @@ describe.each([
     await importRun(other, almostWon('20-glass-doors'));
     for (const page of [one, other]) {
       await page.getByRole('radio', { name: '10 times' }).click();
-      await page.getByRole('link', { name: 'Go to the debrief' }).waitFor();
+      await page.getByRole('link', { name: 'View debrief' }).waitFor();
     }
     const mastered = '.course-card[data-mastered=true]';
     for (const page of [one, other, await openTab('#/course')]) {
@@ -70,21 +70,21 @@ describe.each([
     const other = await openTab(`#/play/${LEVEL}`);
     await elsewhere(other).waitFor();
     // What happens now is not yet known to the other tab.
-    await one.getByRole('button', { name: 'Open the wiring list' }).click();
+    await one.getByRole('button', { name: 'Open wiring list' }).click();
     await unplug(one, 'NODE1 · NIC1');
-    await one.getByText('15 cables are plugged in.').waitFor();
+    await one.getByText('15 cables are connected.').waitFor();
     const third = await openTab(`#/play/${LEVEL}`);
     await elsewhere(third).waitFor();
     await one.close();
-    await other.getByText('15 cables are plugged in.').waitFor();
+    await other.getByText('15 cables are connected.').waitFor();
     expect(await elsewhere(third).isVisible()).toBe(true);
-    await other.getByRole('button', { name: 'Open the wiring list' }).click();
+    await other.getByRole('button', { name: 'Open wiring list' }).click();
     await unplug(other, 'NODE2 · NIC1');
-    await other.getByText('14 cables are plugged in.').waitFor();
+    await other.getByText('14 cables are connected.').waitFor();
     const crashed = other.waitForEvent('crash');
     other.goto('chrome://crash').catch(() => {});
     await crashed;
-    await third.getByText('14 cables are plugged in.').waitFor();
+    await third.getByText('14 cables are connected.').waitFor();
     expect([one, third].flatMap(pageProblems).filter((problem) => problem.startsWith('uncaught'))).toEqual(
       [],
     );
@@ -93,10 +93,10 @@ describe.each([
   it('give the run to the one in which the player wants to go on', async () => {
     await importRun(one, halfWay());
     const other = await openTab(`#/play/${LEVEL}`);
-    await other.getByRole('button', { name: 'Play on here' }).click();
+    await other.getByRole('button', { name: 'Continue here' }).click();
     await inRoom(other);
     await elsewhere(one).waitFor();
-    await one.getByRole('button', { name: 'Play on here' }).click();
+    await one.getByRole('button', { name: 'Continue here' }).click();
     await inRoom(one);
     await elsewhere(other).waitFor();
     // Who looks at the course map plays no longer.

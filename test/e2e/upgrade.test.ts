@@ -62,11 +62,11 @@ it('a finished exam is reviewed with its original answer keys', async () => {
 
 it('an unfinished exam gets the score that the release would have given', async () => {
   await go('#/practice/availability');
-  await page.getByRole('button', { name: 'End the exam' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'End the exam' }).click();
+  await page.getByRole('button', { name: 'End exam' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save the evidence' }).click(),
+    page.getByRole('button', { name: 'Save evidence file' }).click(),
   ]);
   const { result, items } = jsonFixture<Evidence>('10/evidence-continued.json');
   expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject({ result, items });
@@ -98,7 +98,7 @@ it('a class seat continues, and the instructor can debrief runs from both releas
 it('a released progress file imports', async () => {
   page = await visit(await workerBrowser(), `${server.url}/`);
   await importText(page, readFixture('10/progress.json').toString());
-  await page.getByText('Progress imported, with 2 runs.').waitFor();
+  await page.getByText('Your progress and 2 runs were imported.').waitFor();
   await go('#/debrief/28-the-red-light');
   await page.getByText('Gold').first().waitFor();
   expect(pageProblems(page)).toEqual([]);

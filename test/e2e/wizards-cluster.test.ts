@@ -79,7 +79,7 @@ async function rename(hands: Hands): Promise<void> {
   const name = dialog.getByRole('textbox', { name: 'New name' });
   for (const [text, why] of [
     ['NODE1', 'The cluster name is already in use on the network.'],
-    ['A NAME', 'The name has characters that are not allowed.'],
+    ['A NAME', 'The name contains invalid characters.'],
     ['MORE-THAN-FIFTEEN', 'The name is too long.'],
   ] as const) {
     await hands.write(name, text);
@@ -163,13 +163,13 @@ async function createCluster(hands: Hands): Promise<void> {
   const name = field(wizard, 'Cluster name');
   await refusedAll(hands, wizard, name, [
     ['NODE2', 'The cluster name is already in use on the network.'],
-    ['A NAME', 'The name has characters that are not allowed.'],
+    ['A NAME', 'The name contains invalid characters.'],
     ['MORE-THAN-FIFTEEN', 'The name is too long.'],
-    ['', 'A name is needed.'],
+    ['', 'Enter a name.'],
   ]);
   await hands.write(name, 'NEWCLUS');
   const domain = wizard.getByRole('combobox', { name: 'Domain' });
-  await refusedAll(hands, wizard, domain, [['elsewhere.example', 'There is no such domain.']]);
+  await refusedAll(hands, wizard, domain, [['elsewhere.example', 'The specified domain was not found.']]);
   await hands.write(domain, 'corp.example');
   await goOn(hands, wizard, 'Select Computer');
   const computer = wizard.getByRole('combobox', { name: 'Computer name' });
@@ -209,7 +209,7 @@ async function account(hands: Hands, wizard: Locator): Promise<void> {
   const password = wizard.getByLabel('Password', { exact: true });
   await refusedAll(hands, wizard, password, [
     ['', /Enter the password of the account svc-cluster/],
-    ['wrong', 'The password of the account is not right.'],
+    ['wrong', 'The password is incorrect.'],
   ]);
   await hands.write(password, PASSWORD);
   await goOn(hands, wizard, 'Proposed Cluster Configuration');
@@ -227,7 +227,7 @@ async function chooseQuorum(hands: Hands, wizard: Locator): Promise<void> {
 async function work(hands: Hands, wizard: Locator, heading: string): Promise<void> {
   await goOn(hands, wizard, heading);
   expect(await button(wizard, 'Cancel').isDisabled()).toBe(true);
-  await skipWork(hands, wizard.getByText('Done. Choose Next.'));
+  await skipWork(hands, wizard.getByText('Done. Click Next to continue.'));
   await goOn(hands, wizard, /Completing/);
   await hands.press(button(wizard, 'Finish'));
   await wizard.waitFor({ state: 'hidden' });
@@ -245,7 +245,7 @@ async function addNodes(hands: Hands): Promise<void> {
   };
   await open();
   for (const [name, why] of [
-    ['NODE1', 'The computer already is a node of the cluster.'],
+    ['NODE1', 'The computer is already a cluster node.'],
     ['NODE9', 'No computer named NODE9 was found.'],
   ] as const) {
     await hands.write(computer, name);
@@ -280,7 +280,7 @@ async function addNodes(hands: Hands): Promise<void> {
     await goOn(hands, wizard, page);
   await goOn(hands, wizard, 'Adding Nodes to the Cluster');
   await atPrompt(hands, 'NODE1', [['shutdown -s -m \\\\NODE4', /NODE4/]]);
-  await skipWork(hands, wizard.getByText('Done. Choose Next.'));
+  await skipWork(hands, wizard.getByText('Done. Click Next to continue.'));
   await wizard.getByText('Windows is not running on NODE4.').first().waitFor();
   await goOn(hands, wizard, /Completing/);
   await wizard.getByText('Not every computer could be added.').waitFor();

@@ -184,7 +184,7 @@ async function joinDomain(hands: Hands): Promise<void> {
     .getByText(/The clock of NODE2 is 60 minutes off/)
     .waitFor();
   await answer(hands, window, 'OK');
-  await hands.press(button(hands.page.getByRole('complementary'), 'Open the wiring list'));
+  await hands.press(button(hands.page.getByRole('complementary'), 'Open wiring list'));
   await hands.press(button(hands.page, 'Unplug NODE2 · NIC1'));
   await hands.openScreen('NODE2');
   await hands.press(button(changes, 'OK'));
@@ -234,7 +234,7 @@ async function delegate(hands: Hands): Promise<void> {
   const account = control.getByRole('combobox', { name: 'Group or user:' });
   await hands.write(account, 'nobody');
   await hands.press(button(control, 'OK'));
-  await window.getByRole('alertdialog').getByText('There is no such account in the domain.').waitFor();
+  await window.getByRole('alertdialog').getByText('The account was not found in the domain.').waitFor();
   await answer(hands, window, 'OK');
   await hands.write(account, 'corp\\domain admins');
   await hands.press(button(control, 'OK'));
@@ -278,8 +278,8 @@ async function moveMailboxes(hands: Hands): Promise<void> {
   await goOn(hands, wizard, 'Task Schedule');
   await hands.press(wizard.getByRole('checkbox', { name: /^Begin processing/ }));
   await refusedAll(hands, wizard, field(wizard, 'Begin at'), [
-    ['noon', 'noon is not a time of day such as 22:00.'],
-    ['24:00', '24:00 is not a time of day such as 22:00.'],
+    ['noon', '"noon" is not a valid time. Enter a time in 24-hour format, such as 22:00.'],
+    ['24:00', '"24:00" is not a valid time. Enter a time in 24-hour format, such as 22:00.'],
   ]);
   await hands.write(field(wizard, 'Begin at'), '23:00');
   await hands.press(wizard.getByRole('checkbox', { name: /^Cancel the task/ }));
@@ -318,12 +318,12 @@ async function forestPrep(hands: Hands): Promise<void> {
   const account = setup.getByRole('combobox', { name: 'Account:' });
   const proposed = await account.inputValue();
   await refusedAll(hands, setup, account, [
-    ['', 'A name is needed.'],
-    ['nobody', 'There is no such account in the domain.'],
+    ['', 'Enter a name.'],
+    ['nobody', 'The account was not found in the domain.'],
   ]);
   await hands.write(account, proposed);
   await goOn(hands, setup, 'Prerequisites');
-  await setup.getByText('Everything that Setup needs is in place.').waitFor();
+  await setup.getByText('All prerequisites are met.').waitFor();
   await goBack(hands, setup, 1);
   expect(await account.inputValue()).toBe(proposed);
   await cancel(hands, setup);

@@ -33,15 +33,15 @@ describe('dialogs and wizards of Cluster Administrator where little is well', ()
   });
 });
 
-const ERRORS_FOUND = 'The analysis of the configuration found errors. Read its details.';
+const ERRORS_FOUND = 'The configuration analysis found errors. Review the details.';
 
 /** Open Connection: a message box for each computer through which no cluster answers (C-12). */
 async function refuseConnections(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator');
   const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
   for (const [name, why] of [
-    ['NODE2', 'The computer belongs to no cluster.'],
-    ['NODE3', 'The Cluster service is not running there.'],
+    ['NODE2', 'The computer is not a member of a cluster.'],
+    ['NODE3', 'The Cluster service is not running on that computer.'],
     ['NODE4', 'The RPC server is unavailable (1722).'],
   ] as const) {
     await hands.write(dialog.getByRole('combobox', { name: 'Cluster or server name' }), name);
@@ -81,7 +81,7 @@ async function refuseMoreNodes(hands: Hands): Promise<void> {
   await goOn(hands, wizard, 'Select Computers');
   const computer = wizard.getByRole('combobox', { name: 'Computer name' });
   for (const [name, why] of [
-    ['NODE3', 'The computer already is a node of the cluster.'],
+    ['NODE3', 'The computer is already a cluster node.'],
     ['NODE4', 'Windows is not running on NODE4.'],
   ] as const) {
     await hands.write(computer, name);
@@ -104,9 +104,9 @@ async function refuseMoves(hands: Hands): Promise<void> {
   await lineOf(window.getByRole('treegrid', { name: 'Cluster tree' }), 'EVS1').click({ button: 'right' });
   await hands.page.getByRole('menuitem', { name: 'Move Group' }).click();
   for (const [item, why] of [
-    ['Best Possible', 'There is no other node that may host this group now.'],
-    ['NODE3', 'NODE3 is not up: it is paused, or its Cluster service does not run.'],
-    ['NODE4', 'NODE4 is not up: it is paused, or its Cluster service does not run.'],
+    ['Best Possible', 'No other node is currently available to host this group.'],
+    ['NODE3', 'NODE3 is unavailable because it is paused or its Cluster service is not running.'],
+    ['NODE4', 'NODE4 is unavailable because it is paused or its Cluster service is not running.'],
   ] as const)
     await hands.page.getByRole('menuitem', { name: item }).filter({ hasText: why }).waitFor();
   for (let menu = 0; menu < 2; menu += 1) await hands.page.keyboard.press('Escape');

@@ -109,11 +109,11 @@ async function openConnection(hands: Hands, window: Locator): Promise<void> {
   await hands.write(name, 'NOWHERE');
   await hands.press(button(dialog, 'OK'));
   const box = dialog.getByRole('alertdialog');
-  await box.getByText('There is no cluster and no computer of that name.').waitFor();
+  await box.getByText('No cluster or computer with that name was found.').waitFor();
   await hands.press(button(box, 'OK'));
   expect(await name.inputValue()).toBe('NOWHERE');
   await cancel(hands, dialog);
-  await window.getByText('No connection to a cluster is open.').first().waitFor();
+  await window.getByText('You are not connected to a cluster.').first().waitFor();
   await hands.press(button(window, 'Open Connection...'));
   await hands.write(dialog.getByRole('combobox', { name: 'Cluster or server name' }), 'mailclus');
   await hands.press(button(dialog, 'OK'));
@@ -127,9 +127,9 @@ async function newGroup({ hands, window, tree }: Place): Promise<void> {
   expect(await button(wizard, 'Next >').isDisabled()).toBe(true);
   await refusedAll(hands, wizard, name, [
     ['evs1', 'This name is already in use.'],
-    ['A*', 'The name has characters that are not allowed.'],
+    ['A*', 'The name contains invalid characters.'],
     ['x'.repeat(101), 'The name is too long.'],
-    [' ', 'A name is needed.'],
+    [' ', 'Enter a name.'],
   ]);
   await hands.write(name, 'Shares');
   await goOn(hands, wizard, 'Preferred Owners');
@@ -178,14 +178,14 @@ async function resourceNames(place: Place): Promise<void> {
   const wizard = await begin(place, 'Shares', 'Network Name', 'Shares Name');
   await refusedAll(hands, wizard, field(wizard, 'Name'), [
     ['cluster name', 'This name is already in use.'],
-    ['A*', 'The name has characters that are not allowed.'],
+    ['A*', 'The name contains invalid characters.'],
     ['x'.repeat(101), 'The name is too long.'],
-    ['', 'A name is needed.'],
+    ['', 'Enter a name.'],
   ]);
   await hands.write(field(wizard, 'Name'), 'Shares Name');
   const type = wizard.getByRole('button', { name: /Resource type/ });
   await hands.choose(type, 'Microsoft Exchange Information Store');
-  await refused(wizard, 'The System Attendant creates resources of this type by itself.');
+  await refused(wizard, 'The System Attendant creates resources of this type automatically.');
   await hands.choose(type, 'Generic Service');
   await goOn(hands, wizard, 'Possible Owners');
   await hands.press(button(wizard, '< Back'));
@@ -219,16 +219,16 @@ async function networkName(place: Place): Promise<void> {
   const { hands } = place;
   const wizard = await begin(place, 'Shares', 'Network Name', 'Shares Name');
   await toDependencies(hands, wizard);
-  await refused(wizard, 'A dependency is missing: IP Address.');
+  await refused(wizard, 'A required dependency (IP Address) is missing.');
   await hands.takeOver(wizard, 'Available resources', ['Shares IP']);
   await goOn(hands, wizard, 'Network Name Parameters');
   const name = field(wizard, 'Name');
   await refusedAll(hands, wizard, name, [
     ['evs1', 'This name is already in use.'],
     ['NODE1', 'This name is already in use.'],
-    ['A NAME', 'The name has characters that are not allowed.'],
+    ['A NAME', 'The name contains invalid characters.'],
     ['MORE-THAN-FIFTEEN', 'The name is too long.'],
-    ['', 'A name is needed.'],
+    ['', 'Enter a name.'],
   ]);
   await hands.write(name, 'SHARES');
   await finish(place, wizard);
@@ -245,7 +245,7 @@ async function plainTypes(place: Place): Promise<void> {
   const { hands } = place;
   const spooler = await begin(place, 'Shares', 'Print Spooler', 'Spooler');
   await toDependencies(hands, spooler, ['Shares Name']);
-  await refused(spooler, 'A dependency is missing: Physical Disk.');
+  await refused(spooler, 'A required dependency (Physical Disk) is missing.');
   await cancel(hands, spooler);
   await programPages(place);
   const service = await begin(place, 'Shares', 'Generic Service', 'Archive');
@@ -254,7 +254,7 @@ async function plainTypes(place: Place): Promise<void> {
   await goOn(hands, service, 'Dependencies');
   await hands.takeOver(service, 'Available resources', ['Shares Name']);
   await goOn(hands, service, 'Generic Service Parameters');
-  await refused(service, 'This is still missing: service name.');
+  await refused(service, 'Specify the service name.');
   await hands.write(field(service, 'Service name'), 'Archive');
   await hands.press(service.getByRole('checkbox', { name: 'Use Network Name for computer name' }));
   await goOn(hands, service, 'Registry Replication');
@@ -262,7 +262,7 @@ async function plainTypes(place: Place): Promise<void> {
   const key = service.getByRole('dialog');
   await hands.write(field(key, 'Root registry key'), 'Software\\Nobody');
   await hands.press(button(key, 'OK'));
-  await refused(service, 'The registry of NODE2 has no key Software\\Nobody.');
+  await refused(service, 'Registry key Software\\Nobody was not found on NODE2.');
   await hands.selectRow(service.getByRole('listbox', { name: 'Root registry keys' }), 'Software\\Nobody');
   await hands.press(button(service, 'Remove'));
   await finish(place, service);
@@ -271,13 +271,13 @@ async function plainTypes(place: Place): Promise<void> {
   await goOn(hands, share, 'File Share Parameters');
   await hands.write(field(share, 'Share name'), 'Public');
   await refusedAll(hands, share, field(share, 'Path'), [
-    ['', 'This is still missing: path.'],
+    ['', 'Specify the path.'],
     ['Public', 'Public is not a full path'],
   ]);
   await hands.write(field(share, 'Path'), 'C:\\Public');
   await refusedAll(hands, share, field(share, 'Share name'), [
-    ['', 'This is still missing: share name.'],
-    ['A:B', 'The name has characters that are not allowed.'],
+    ['', 'Specify the share name.'],
+    ['A:B', 'The name contains invalid characters.'],
     ['x'.repeat(81), 'The name is too long.'],
   ]);
   await hands.write(field(share, 'Share name'), 'Public');
@@ -293,9 +293,9 @@ async function programPages(place: Place): Promise<void> {
   const application = await begin(place, 'Shares', 'Generic Application', 'Tool');
   await toDependencies(hands, application);
   await goOn(hands, application, 'Generic Application Parameters');
-  await refused(application, 'This is still missing: command line.');
+  await refused(application, 'Specify the command line.');
   await hands.write(field(application, 'Command line'), 'tool.exe');
-  await refused(application, 'This is still missing: current directory.');
+  await refused(application, 'Specify the current directory.');
   await refusedAll(hands, application, field(application, 'Current directory'), [
     ['Tools', 'Tools is not a full path'],
   ]);
@@ -303,7 +303,7 @@ async function programPages(place: Place): Promise<void> {
   const script = await begin(place, 'Shares', 'Generic Script', 'Script');
   await toDependencies(hands, script);
   await goOn(hands, script, 'Generic Script Parameters');
-  await refused(script, 'This is still missing: script file path.');
+  await refused(script, 'Specify the script file path.');
   await refusedAll(hands, script, field(script, 'Script filepath'), [['a.vbs', 'a.vbs is not a full path']]);
   await cancel(hands, script);
 }
@@ -313,14 +313,14 @@ async function physicalDisk(place: Place): Promise<void> {
   const { hands } = place;
   const attendant = await begin(place, 'EVS1', 'Microsoft Exchange System Attendant', ATTENDANT);
   await toDependencies(hands, attendant, ['EVS1 Network Name']);
-  await refused(attendant, 'A dependency is missing: Physical Disk.');
+  await refused(attendant, 'A required dependency (Physical Disk) is missing.');
   await cancel(hands, attendant);
   const wizard = await begin(place, 'EVS1', 'Physical Disk', 'Disk S:');
   await toDependencies(hands, wizard);
   await goOn(hands, wizard, 'Disk Parameters');
   const disks = wizard.getByRole('listbox', { name: 'Disk' });
   await disks.getByRole('option', { name: /^Disk Q:/ }).click();
-  await refused(wizard, 'The disk already is a resource of the cluster.');
+  await refused(wizard, 'The disk is already a cluster resource.');
   await disks.getByRole('option', { name: /^Disk S:/ }).click();
   await finish(place, wizard);
   await spoolFolder(place);
@@ -332,7 +332,7 @@ async function spoolFolder(place: Place): Promise<void> {
   const wizard = await begin(place, 'EVS1', 'Print Spooler', 'Spooler');
   await toDependencies(hands, wizard, ['EVS1 Network Name', 'Disk S:']);
   await goOn(hands, wizard, 'Print Spooler Parameters');
-  await refused(wizard, 'This is still missing: spool folder.');
+  await refused(wizard, 'Specify the spool folder.');
   await refusedAll(hands, wizard, field(wizard, 'Spool folder'), [['Spool', 'Spool is not a full path']]);
   await cancel(hands, wizard);
 }
@@ -344,8 +344,8 @@ async function groupsOfResources({ hands, window, tree, list }: Place): Promise<
   await lineOf(tree, 'Shares').click({ button: 'right' });
   await hands.page.getByRole('menuitem', { name: 'Move Group' }).click();
   for (const [item, why] of [
-    ['Best Possible', 'There is no other node that may host this group now.'],
-    ['NODE1', 'The node is not a possible owner of every resource of the group.'],
+    ['Best Possible', 'No other node is currently available to host this group.'],
+    ['NODE1', 'The node must be a possible owner of every resource in the group.'],
   ] as const)
     await hands.page.getByRole('menuitem', { name: item }).filter({ hasText: why }).waitFor();
   for (let menu = 0; menu < 2; menu += 1) await hands.page.keyboard.press('Escape');
@@ -367,7 +367,7 @@ async function shareProperties({ hands, window, list }: Omit<Place, 'tree'>): Pr
   await hands.command(window, list, 'Public', ['Properties']);
   await hands.press(sheet.getByRole('tab', { name: 'Parameters' }));
   for (const [path, why] of [
-    ['', 'This is still missing: path.'],
+    ['', 'Specify the path.'],
     ['Public', 'Public is not a full path'],
   ] as const) {
     await hands.write(field(sheet, 'Path'), path);
@@ -376,7 +376,7 @@ async function shareProperties({ hands, window, list }: Omit<Place, 'tree'>): Pr
   }
   await hands.write(field(sheet, 'Path'), 'S:\\Public');
   await hands.write(field(sheet, 'Comment'), 'For all');
-  await hands.press(sheet.getByRole('radio', { name: 'Allow a number of users' }));
+  await hands.press(sheet.getByRole('radio', { name: 'Allow this number of users' }));
   await hands.press(button(sheet, 'OK'));
   await sheet.waitFor({ state: 'hidden' });
 }

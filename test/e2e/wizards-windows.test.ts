@@ -120,7 +120,7 @@ async function initialise(hands: Hands, window: Locator): Promise<void> {
   for (const number of [1, 2]) await hands.press(box(number));
   await refused(wizard, 'Select at least one disk.');
   await cancel(hands, wizard);
-  const picture = window.getByRole('listbox', { name: 'Disks of NODE1' });
+  const picture = window.getByRole('listbox', { name: 'Disks on NODE1' });
   await hands.command(window, picture, 'Disk 1', ['Initialize Disk...']);
   await goOn(hands, wizard, 'Select Disks to Initialize');
   if (!(await box(2).isChecked())) await hands.press(box(2));
@@ -129,7 +129,7 @@ async function initialise(hands: Hands, window: Locator): Promise<void> {
   expect(await box(2).isChecked()).toBe(false);
   await hands.press(box(2));
   await goOn(hands, wizard, /Completing/);
-  await wizard.getByText('It converts these to dynamic disks:').waitFor();
+  await wizard.getByText('The following disks will be converted to dynamic disks:').waitFor();
   await goBack(hands, wizard, 2);
   expect(await box(2).isChecked()).toBe(true);
   await goOn(hands, wizard, 'Select Disks to Convert');
@@ -141,7 +141,7 @@ async function initialise(hands: Hands, window: Locator): Promise<void> {
 
 /** New Partition: a letter and a label, which is shorter with FAT32. */
 async function newPartition(hands: Hands, window: Locator): Promise<void> {
-  const picture = window.getByRole('listbox', { name: 'Disks of NODE1' });
+  const picture = window.getByRole('listbox', { name: 'Disks on NODE1' });
   const wizard = window.getByRole('dialog', { name: 'New Partition Wizard' });
   const label = wizard.getByRole('textbox', { name: 'Volume label' });
   const open = async () => {
@@ -156,7 +156,7 @@ async function newPartition(hands: Hands, window: Locator): Promise<void> {
   await hands.choose(wizard.getByRole('button', { name: /File system/ }), 'FAT32');
   await refusedAll(hands, wizard, label, [
     ['LongerThanEleven', 'The name is too long.'],
-    ['A*', 'The name has characters that are not allowed.'],
+    ['A*', 'The name contains invalid characters.'],
   ]);
   await cancel(hands, wizard);
   await open();
@@ -260,7 +260,7 @@ async function resetPassword(hands: Hands, window: Locator): Promise<void> {
 /** Internet Protocol (TCP/IP) Properties: says what is wrong below the fields, and in a message box for who presses OK. */
 async function addresses(hands: Hands): Promise<void> {
   const window = await openConsole(hands, 'NODE1', ['Control Panel', 'Network Connections']);
-  await hands.openRow(window.getByRole('grid', { name: 'Connections of NODE1' }), 'Public');
+  await hands.openRow(window.getByRole('grid', { name: 'Connections on NODE1' }), 'Public');
   const status = window.getByRole('dialog', { name: 'Public Status' });
   await hands.press(button(status, 'Properties'));
   const sheet = window.getByRole('dialog', { name: 'Public Properties' });
@@ -271,7 +271,7 @@ async function addresses(hands: Hands): Promise<void> {
     ['IP address', '224.1.0.1', /^The IP address is not valid/, '10.1.0.21'],
     ['Subnet mask', '255.0.255.0', 'The subnet mask is not valid.', '255.255.0.0'],
     ['Default gateway', '10.9.0.1', 'The default gateway is not valid for this address.', '10.1.0.1'],
-    ['Preferred DNS server', '224.0.0.1', 'The address of a DNS server is not valid.', '10.1.0.10'],
+    ['Preferred DNS server', '224.0.0.1', 'At least one DNS server address is not valid.', '10.1.0.10'],
   ] as const) {
     await hands.writeAddress(dialog, label, wrong);
     await dialog.getByText(why).waitFor();
@@ -305,7 +305,7 @@ async function components(hands: Hands): Promise<void> {
   const first = await open();
   await hands.press(box(first, 'SMTP Service'));
   await hands.press(box(first, 'SMTP Service'));
-  await refused(first, 'Tick a component that is not installed yet.');
+  await refused(first, 'Select a component that is not already installed.');
   await hands.press(button(first, 'Cancel'));
   await first.waitFor({ state: 'hidden' });
   const window = await open();
@@ -327,7 +327,7 @@ async function setup(hands: Hands): Promise<void> {
   await refusedAll(hands, window, path, [['Q:\\Exchsrvr', /belong on a local drive/]]);
   await hands.write(path, 'C:\\Exchsrvr');
   await goOn(hands, window, 'Prerequisites');
-  await window.getByText('Everything that Setup needs is in place.').waitFor();
+  await window.getByText('All prerequisites are met.').waitFor();
   await next(hands, window);
   await hands.press(button(window.getByRole('alertdialog'), 'OK'));
   await window.getByRole('heading', { name: 'Installation Summary' }).waitFor();
@@ -348,7 +348,7 @@ async function clusterIsMissing(hands: Hands): Promise<void> {
   await letTimePass(hands, window.getByText(/needs a Distributed Transaction Coordinator/));
   await refused(window, /needs a Distributed Transaction Coordinator/);
   await atPrompt(hands, 'NODE2', [['cluster res MSDTC /online', /MSDTC/]]);
-  await letTimePass(hands, window.getByText('Everything that Setup needs is in place.'));
+  await letTimePass(hands, window.getByText('All prerequisites are met.'));
   await hands.press(button(window, 'Cancel'));
   await window.waitFor({ state: 'hidden' });
 }
@@ -357,34 +357,34 @@ async function clusterIsMissing(hands: Hands): Promise<void> {
 async function oneAtATime(hands: Hands): Promise<void> {
   const window = await toComponents(hands, 'NODE2');
   await goOn(hands, window, 'Prerequisites');
-  await refused(window, 'Setup is running on another node. Install one node at a time.');
+  await refused(window, 'Setup is running on another node. Install Exchange on one node at a time.');
   await hands.press(button(window, 'Cancel'));
 }
 
 /** Forward with each refusal, back, and forward to the end. On a bare server there is nothing to go back to. */
 async function windowsSetup(hands: Hands): Promise<void> {
   const setup = hands.page.locator('.ws-screen');
-  await setup.getByRole('heading', { name: 'Choosing the CD' }).waitFor();
+  await setup.getByRole('heading', { name: 'Installation CD' }).waitFor();
   expect(await button(setup, 'Cancel').isDisabled()).toBe(true);
   const cd = setup.getByRole('radio', { name: /Enterprise Edition/ });
   await hands.press(cd);
   await goOn(hands, setup, 'Computer Name and Administrator Password');
   const name = field(setup, 'Computer name:');
   await refusedAll(hands, setup, name, [
-    ['', 'A name is needed.'],
-    ['A NAME', 'The name has characters that are not allowed.'],
+    ['', 'Enter a name.'],
+    ['A NAME', 'The name contains invalid characters.'],
     ['node2', 'This name is already in use.'],
   ]);
   await hands.write(name, 'NODE1');
   await hands.write(setup.getByLabel('Administrator password:'), 'Adm1n-room');
   await refusedAll(hands, setup, setup.getByLabel('Confirm password:'), [
-    ['Adm1n-rom', 'The two passwords are not the same.'],
+    ['Adm1n-rom', 'The passwords do not match.'],
   ]);
   await hands.write(setup.getByLabel('Confirm password:'), 'Adm1n-room');
   await goOn(hands, setup, 'Networking Settings');
   await refusedAll(hands, setup, field(setup, 'Workgroup:'), [
-    ['', 'A name is needed.'],
-    ['A GROUP', 'The name has characters that are not allowed.'],
+    ['', 'Enter a name.'],
+    ['A GROUP', 'The name contains invalid characters.'],
   ]);
   await hands.write(field(setup, 'Workgroup:'), 'ROOM');
   await goOn(hands, setup, 'Ready to Install');

@@ -23,18 +23,18 @@ async function write(page: Page, label: string, text: string): Promise<void> {
 
 async function takeFromShelf(page: Page, part: string): Promise<void> {
   await press(page, `Take: ${part}`);
-  await press(page, 'Put into the rack');
+  await press(page, 'Install in rack');
   await page.getByRole('dialog').getByText('is in rack A').waitFor();
 }
 
 async function backToEditor(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'Back to the editor' }).click();
+  await page.getByRole('link', { name: 'Back to editor' }).click();
   await page.getByRole('heading', { name: 'Hardware' }).waitFor();
 }
 
 /** Puts a second server and an array into the rack, and wires all three. */
 async function putUpHardware(page: Page): Promise<void> {
-  await press(page, 'Open the room');
+  await press(page, 'Open rack room');
   await press(page, 'Parts shelf');
   await takeFromShelf(page, 'Server, Fibre Channel');
   await takeFromShelf(page, 'Storage array, Fibre Channel');
@@ -42,63 +42,63 @@ async function putUpHardware(page: Page): Promise<void> {
   const hands = pointerHands(page);
   for (const [from, to] of CABLES) await hands.connect(from, to);
   await backToEditor(page);
-  await press(page, 'Take it over');
+  await press(page, 'Apply');
   await page.getByText('7 devices, 16 cables.').waitFor();
 }
 
 /** Lets the trainee find a cluster whose second node is off. */
 async function prepareStart(page: Page): Promise<void> {
   await page
-    .getByRole('combobox', { name: 'What is built already' })
-    .selectOption('The same with a virtual server that carries the mail');
-  await press(page, 'Play on from there');
+    .getByRole('combobox', { name: 'Preset' })
+    .selectOption('Active/passive cluster with one Exchange Virtual Server');
+  await press(page, 'Record setup steps');
   await pointerHands(page).pressPower('NODE2');
   await page.getByRole('radio', { name: '60 times' }).click();
   await page.waitForTimeout(5_000);
   await backToEditor(page);
-  await press(page, 'Take it over');
-  await page.getByText('1 step of your own comes after that.').waitFor();
+  await press(page, 'Apply');
+  await page.getByText('1 custom setup step runs after the preset.').waitFor();
 }
 
 /** Switches the second node on and waits for the cluster. */
 async function win(page: Page): Promise<void> {
   await pointerHands(page).pressPower('NODE2');
   await page.getByRole('radio', { name: '60 times' }).click();
-  await page.getByText('The level is won.').first().waitFor();
+  await page.getByText('You completed the level.').first().waitFor();
 }
 
 test('a level is made from nothing, proved, exported, and won in another browser', async () => {
   const page = await newPage(browser, { reducedMotion: true });
   await page.goto(`${baseUrl}#/course`);
-  await press(page, 'Write a level');
+  await press(page, 'Create level');
   await page.getByRole('heading', { name: 'Level editor: 30-my-level' }).waitFor();
   await write(page, 'Title', 'The sleeping node');
-  await write(page, 'Summary in one line', 'Somebody has switched a server off.');
+  await write(page, 'One-line summary', 'Somebody has switched a server off.');
   await write(page, 'Briefing', 'NODE2 is off.\n\nSwitch it on.');
   await putUpHardware(page);
   await prepareStart(page);
 
-  await press(page, 'Add an objective');
-  await write(page, 'What the trainee reads', 'Both nodes are in the cluster');
-  for (const hint of ['Hint 1: a nudge', 'Hint 2: the way', 'Hint 3: the very steps'])
+  await press(page, 'Add objective');
+  await write(page, 'Display text', 'Both nodes are in the cluster');
+  for (const hint of ['Hint 1: Clue', 'Hint 2: Approach', 'Hint 3: Step by step'])
     await write(page, hint, 'Press the power button of NODE2.');
-  await press(page, 'Play it');
+  await press(page, 'Record run');
   await win(page);
   await backToEditor(page);
-  await press(page, 'Take it as the solution');
-  await page.getByText('The solution has 1 step.').waitFor();
-  await press(page, 'Look for mistakes that bring silver and bronze');
-  await page.getByText('2 mistakes were added.').waitFor();
+  await press(page, 'Save as reference solution');
+  await page.getByText('The reference solution has 1 step.').waitFor();
+  await press(page, 'Generate silver and bronze runs');
+  await page.getByText('2 faulty runs were added.').waitFor();
 
   // All of it is there after a reload, and can still be taken back.
   await page.reload();
-  await page.getByText('The solution has 1 step.').waitFor();
+  await page.getByText('The reference solution has 1 step.').waitFor();
   expect(await axeViolations(page)).toEqual([]);
   await press(page, 'Undo');
   await page.getByText('pulls-node1-nic1-often').waitFor({ state: 'detached' });
-  await press(page, 'Look for mistakes that bring silver and bronze');
-  await page.getByText('2 mistakes were added.').waitFor();
-  await press(page, 'Prove it');
+  await press(page, 'Generate silver and bronze runs');
+  await page.getByText('2 faulty runs were added.').waitFor();
+  await press(page, 'Validate');
   await page.getByText('Proved: the solution wins with gold on 25 seeds').waitFor();
 
   const exported = page.waitForEvent('download');
@@ -110,7 +110,7 @@ test('a level is made from nothing, proved, exported, and won in another browser
   const other = await newPage(browser, { reducedMotion: true });
   await other.goto(`${baseUrl}#/course`);
   const file = { name: '30-my-level.zip', mimeType: 'application/zip', buffer: zip };
-  await other.getByLabel('Import a zip file').last().setInputFiles(file);
+  await other.getByLabel('Import ZIP file').last().setInputFiles(file);
   const card = other.getByRole('article', { name: 'The sleeping node' });
   await card.getByRole('link', { name: 'Briefing' }).click();
   await press(other, 'Enter the room');

@@ -7,7 +7,7 @@ export async function signInAsInstructor(browser: Browser, { url, password }: Se
   await page.goto(`${url}/#/trainer`);
   await page.getByLabel('Password').fill(password);
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Make the class' }).waitFor();
+  await page.getByRole('button', { name: 'Create class' }).waitFor();
   return page;
 }
 
@@ -21,8 +21,8 @@ export async function joinClass(
   name: string,
 ): Promise<Page> {
   await page.goto(`${url}/#/class`);
-  await page.getByLabel('Number of the class').fill(pin);
-  await page.getByLabel('Your name in the class').fill(name);
+  await page.getByLabel('PIN').fill(pin);
+  await page.getByLabel('Your name').fill(name);
   await page.keyboard.press('Enter');
   return page;
 }

@@ -21,7 +21,7 @@ export function ShellPage(_: { variant: string }): ReactNode {
           ]}
         />
       </div>
-      <Card title="NODE1 does not answer" tone="alarm" headingLevel={2} aside="09:41:09">
+      <Card title="NODE1 is not responding" tone="alarm" headingLevel={2} aside="09:41:09">
         No heartbeat on Public and Private.
       </Card>
       <Card title="Reception" headingLevel={2} aside="09:41:52">

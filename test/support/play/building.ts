@@ -28,7 +28,7 @@ async function finishAsService(hands: Hands, wizard: Locator): Promise<void> {
   await hands.write(wizard.getByLabel('Password'), PASSWORD);
   await next(hands, wizard);
   await next(hands, wizard);
-  await skipWork(hands, wizard.getByText('Done. Choose Next.'));
+  await skipWork(hands, wizard.getByText('Done. Click Next to continue.'));
   await next(hands, wizard);
   await hands.press(button(wizard, 'Finish'));
 }

@@ -10,7 +10,7 @@ export async function toComponents(hands: Hands, node: string): Promise<Locator>
   const window = await openConsole(hands, node, ['Exchange CD', 'Setup'], TITLE);
   await goOn(hands, window, 'License Agreement');
   await hands.press(window.getByRole('radio', { name: 'I do not agree' }));
-  await refused(window, 'Setup goes on only if you agree.');
+  await refused(window, 'You must accept the agreement to continue.');
   await hands.press(window.getByRole('radio', { name: 'I agree', exact: true }));
   await goOn(hands, window, 'Component Selection');
   return window;

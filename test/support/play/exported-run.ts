@@ -14,7 +14,7 @@ export interface Replayed {
 /** Exports the run from the debrief; where the file is and the hash in it. */
 export async function exportRun(hands: Hands): Promise<{ readonly path: string; readonly hash: string }> {
   const download = hands.page.waitForEvent('download');
-  await hands.press(hands.page.getByRole('button', { name: 'Export the run' }));
+  await hands.press(hands.page.getByRole('button', { name: 'Export run' }));
   const path = await (await download).path();
   const { hash } = JSON.parse(readFileSync(path, 'utf8')) as { hash: string };
   return { path, hash };

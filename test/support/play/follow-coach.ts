@@ -5,7 +5,7 @@ const LOOK_MS = 500;
 
 /** Wins a level with nothing but the key that leads to what the coach points at, and Enter. Gives what he has said. */
 export async function followCoach(page: Page): Promise<string> {
-  const won = page.getByRole('heading', { level: 1, name: 'Level won' });
+  const won = page.getByRole('heading', { level: 1, name: 'Level complete' });
   const said = new Set<string>();
   while (!(await won.isVisible())) {
     const what = page.locator('.coach-what');

@@ -86,7 +86,7 @@ class KeyboardHands implements Hands {
     await this.#wiringCell(`Connect ${portName(from)}`);
     await this.#key('Enter');
     const dialog = this.page.getByRole('dialog', { name: `Connect ${portName(from)}` });
-    const targets = dialog.getByRole('listbox', { name: 'Where to' });
+    const targets = dialog.getByRole('listbox', { name: 'Connect to' });
     await this.#reach(targets);
     await this.#key('Home');
     const wanted = await targets
@@ -101,7 +101,7 @@ class KeyboardHands implements Hands {
   }
 
   async pressPower(device: string): Promise<void> {
-    await this.#wiringCell(`Press the power button of ${device}`);
+    await this.#wiringCell(`Press the power button on ${device}`);
     await this.#key('Enter');
   }
 
@@ -144,9 +144,9 @@ class KeyboardHands implements Hands {
   }
 
   async #wiringCell(name: string): Promise<void> {
-    const grid = this.page.getByRole('grid', { name: 'Devices and their ports' });
+    const grid = this.page.getByRole('grid', { name: 'Devices and ports' });
     if (!(await grid.isVisible())) {
-      await this.#reach(this.page.getByRole('button', { name: 'Open the wiring list' }));
+      await this.#reach(this.page.getByRole('button', { name: 'Open wiring list' }));
       await this.#key('Enter');
     }
     const cell = this.page.getByRole('button', { name, exact: true });

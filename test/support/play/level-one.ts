@@ -40,7 +40,7 @@ export async function playLevelOne(hands: Hands, seed: number): Promise<void> {
 async function enterFromTitle(hands: Hands, seed: number): Promise<void> {
   const { page } = hands;
   await hands.press(page.getByRole('link', { name: 'New game' }));
-  const card = page.getByRole('article', { name: 'First cluster' });
+  const card = page.getByRole('article', { name: 'Build your first cluster' });
   await hands.press(card.getByRole('link', { name: 'Briefing' }));
   await hands.write(page.getByLabel('Seed'), String(seed));
   await hands.press(button(page, 'Enter the room'));
@@ -52,7 +52,7 @@ async function enterFromTitle(hands: Hands, seed: number): Promise<void> {
 async function wireAndStart(hands: Hands): Promise<void> {
   for (const [from, to] of CABLES) await hands.connect(from, to);
   const { page } = hands;
-  await page.getByText('16 cables are plugged in.').waitFor();
+  await page.getByText('16 cables are connected.').waitFor();
   for (const node of ['NODE1', 'NODE2']) await hands.pressPower(node);
 }
 
@@ -62,24 +62,24 @@ async function liveThroughFailure(hands: Hands): Promise<void> {
   await setPace(hands, '60 times');
   // Nobody sleeps through a failure: time comes down by itself and says why.
   await page
-    .getByText('Time runs at 1× again. Reception: no mail.')
+    .getByText('Speed was reset to 1×. Reception: no mail.')
     .first()
     .waitFor({ timeout: LONGEST_WAIT_MS });
   await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
-  await letTimePass(hands, objectiveDone(hands, 'The users have mail in spite of the failure'));
-  await hands.press(button(page, 'Back to the room'));
-  const dark = page.getByRole('list', { name: 'Cables without a link' }).getByRole('listitem').first();
+  await letTimePass(hands, objectiveDone(hands, 'Survive a server failure'));
+  await hands.press(button(page, 'Back to rack room'));
+  const dark = page.getByRole('list', { name: 'Inactive links' }).getByRole('listitem').first();
   const [hit] = ((await dark.textContent()) ?? '').split(' ');
   await hands.connect(`${hit}/psu1`, 'PDU-A/out5');
   await hands.connect(`${hit}/psu2`, 'UPS-A/out5');
   await hands.pressPower(hit ?? '');
   // The end of a level stops time by itself.
   await setPace(hands, '60 times');
-  await page.getByRole('heading', { name: 'Level won' }).waitFor({ timeout: LONGEST_WAIT_MS });
+  await page.getByRole('heading', { name: 'Level complete' }).waitFor({ timeout: LONGEST_WAIT_MS });
 }
 
 /** From the end of the level to its debrief. */
 async function openDebrief(hands: Hands): Promise<void> {
-  await hands.press(hands.page.getByRole('link', { name: 'Go to the debrief' }));
-  await hands.page.getByRole('heading', { level: 1, name: 'Level won' }).waitFor();
+  await hands.press(hands.page.getByRole('link', { name: 'View debrief' }));
+  await hands.page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
 }

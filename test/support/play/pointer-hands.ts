@@ -58,10 +58,10 @@ export function pointerHands(page: Page): Hands {
     },
     async pressPower(device) {
       // The buttons are at the front, the sockets at the rear.
-      await page.getByRole('button', { name: 'Show the Front' }).click();
+      await page.getByRole('button', { name: 'Front view' }).click();
       const { x, y } = await placeOf(page, `[data-power="dev:${device}"]`);
       await page.mouse.click(x, y);
-      await page.getByRole('button', { name: 'Show the Rear' }).click();
+      await page.getByRole('button', { name: 'Rear view' }).click();
     },
     async openScreen(node) {
       await page.getByRole('button', { name: `Screen of ${node}`, exact: true }).click();

@@ -18,7 +18,7 @@ export async function prepareWindows(hands: Hands): Promise<void> {
 
 async function setAddresses(hands: Hands, node: string, address: string, inner: string): Promise<void> {
   const window = await openConsole(hands, node, ['Control Panel', 'Network Connections']);
-  const list = window.getByRole('grid', { name: `Connections of ${node}` });
+  const list = window.getByRole('grid', { name: `Connections on ${node}` });
   const fill = async (connection: string, values: { address: string; mask: string; isPublic: boolean }) => {
     await hands.command(window, list, connection, ['Properties']);
     const sheet = window.getByRole('dialog', { name: `${connection} Properties` });
@@ -75,7 +75,7 @@ export async function prepareDisks(hands: Hands): Promise<void> {
     { number: 2, letter: 'S:', label: 'Exchange' },
   ];
   for (const { number, letter, label } of disks) {
-    const picture = window.getByRole('listbox', { name: 'Disks of NODE1' });
+    const picture = window.getByRole('listbox', { name: 'Disks on NODE1' });
     await hands.command(window, picture, `Disk ${number}`, ['New Partition...']);
     const partition = window.getByRole('dialog', { name: 'New Partition Wizard' });
     for (let page = 0; page < 3; page += 1) await next(hands, partition);

@@ -13,7 +13,7 @@ export async function atPrompt(
     .first()
     .dblclick();
   const prompt: Locator = page.getByLabel(new RegExp(`^Command line of ${node}`)).filter({ visible: true });
-  const output = page.getByRole('log', { name: 'Output of the commands' }).filter({ visible: true });
+  const output = page.getByRole('log', { name: 'Command output' }).filter({ visible: true });
   for (const [line, prints] of lines) {
     await prompt.fill(line);
     await prompt.press('Enter');

@@ -56,7 +56,7 @@ const recovering = atDesk(
     const { page } = desk;
     await page.getByText('Operating system not found').waitFor();
     await look('no operating system');
-    await desk.press('ENTER=Insert the CD and start from it');
+    await desk.press('ENTER=Boot from CD');
     await look('setup welcome');
     await desk.press('ENTER=Set up Windows');
     await look('setup, windows alone');

@@ -71,7 +71,7 @@ const creating = atDesk(
     await desk.next('Creating the Cluster');
     await look('new cluster creating');
     await desk.passTime();
-    await desk.page.getByText('Done. Choose Next.').waitFor();
+    await desk.page.getByText('Done. Click Next to continue.').waitFor();
     await look('new cluster created');
     await desk.next(/Completing/);
     await look('new cluster completing');
@@ -107,7 +107,7 @@ const adding = atDesk(
     await desk.next('Adding Nodes');
     await look('add nodes adding');
     await desk.passTime();
-    await desk.page.getByText('Done. Choose Next.').waitFor();
+    await desk.page.getByText('Done. Click Next to continue.').waitFor();
     await desk.next(/Completing/);
     await look('add nodes completing');
   },
@@ -174,7 +174,7 @@ const resources = atDesk(
     await desk.next('Possible Owners');
     await desk.next('Dependencies');
     await desk.next('File Share Parameters');
-    await desk.page.getByText('Allow a number of users').click();
+    await desk.page.getByText('Allow this number of users').click();
     await desk.write('Users', '20');
     for (const label of ['Share name', 'Path', 'Comment', 'Share name']) await desk.write(label, 'Public');
     await look('new resource file share, refused');

@@ -9,7 +9,7 @@ const setup = atDesk(
   'NODE1',
   async (desk, look) => {
     const { page } = desk;
-    await page.getByRole('heading', { name: 'Choosing the CD' }).waitFor();
+    await page.getByRole('heading', { name: 'Installation CD' }).waitFor();
     await look('windows setup, cd');
     await page.getByRole('radio', { name: /Standard Edition/ }).focus();
     await page.keyboard.press('ArrowDown');

@@ -10,7 +10,7 @@ export const parts: Walk = onPage(
       await page.keyboard.press('Enter');
     };
     await page.getByRole('radio', { name: 'Pause' }).click();
-    await page.getByRole('button', { name: 'Whole room' }).waitFor();
+    await page.getByRole('button', { name: 'All racks' }).waitFor();
     await press('Parts shelf');
     await press('Take: Server with three slots');
     await look('parts shelf');
@@ -28,8 +28,8 @@ export const parts: Walk = onPage(
     await look('parts shelf, fitted');
     await press('Close', true);
     await look('room with parts');
-    await page.getByRole('complementary').getByRole('button', { name: 'Open the wiring list' }).click();
-    await press('Settings of NODE2');
+    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+    await press('Settings for NODE2');
     await page.getByRole('combobox', { name: 'SCSI ID' }).selectOption('6');
     await page.getByText('Done.').waitFor();
     await look('settings of a server');
@@ -43,8 +43,8 @@ export const sight: Walk = onPage(
   'Zones and masks',
   async (page, look) => {
     await page.getByRole('radio', { name: 'Pause' }).click();
-    await page.getByRole('complementary').getByRole('button', { name: 'Open the wiring list' }).click();
-    await page.getByRole('button', { name: 'Settings of FC-SW1' }).click();
+    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+    await page.getByRole('button', { name: 'Settings for FC-SW1' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: 'New zone' }).click();
     for (const port of ['1: NODE1 · HBA1', '8: ARRAY1 · A0']) await dialog.getByLabel(port).check();
@@ -53,7 +53,7 @@ export const sight: Walk = onPage(
     await page.getByText('storage path').first().waitFor();
     await look('zones of a switch');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Settings of ARRAY1' }).click();
+    await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
     const disk = dialog.getByRole('group', { name: 'Disk 4' });
     await disk.getByLabel('shown to every server').uncheck();
     await disk.getByLabel('NODE4: sees it').uncheck();

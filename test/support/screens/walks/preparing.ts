@@ -59,9 +59,9 @@ const connections = atDesk('Network Connections', bare, 'NODE1', async (desk, lo
 /** An array on the LAN from its address to the logon that lasts (T-18), and a portal that nobody answers at. */
 const initiator = onPage('iSCSI Initiator', async (page, look) => {
   await importRun(page, arrayOnTheLan());
-  await page.getByRole('complementary').getByRole('button', { name: 'Open the wiring list' }).click();
-  await page.getByRole('button', { name: 'Settings of ARRAY1' }).click();
-  await page.getByText('NODE1: initiator not logged on').first().waitFor();
+  await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+  await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
+  await page.getByText('initiator not logged on to NODE1').first().waitFor();
   await look('array with iSCSI ports');
   await page.keyboard.press('Escape');
   const desk = new Desk(page);

@@ -12,7 +12,7 @@ const start = onPage(
   'Room at the start',
   async (page, look) => {
     await page.getByRole('radio', { name: 'Pause' }).click();
-    await page.getByRole('button', { name: 'Whole room' }).waitFor();
+    await page.getByRole('button', { name: 'All racks' }).waitFor();
     await look('room');
     await page.getByRole('button', { name: 'Port names' }).click();
     await look('room, port names');
@@ -26,7 +26,7 @@ const start = onPage(
     await look('briefing in the room');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
     await page.getByRole('button', { name: 'Menu' }).click();
-    await page.getByRole('button', { name: 'Keys and help' }).click();
+    await page.getByRole('button', { name: 'Help and shortcuts' }).click();
     await look('help');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
     await page.getByRole('button', { name: 'Menu' }).click();
@@ -36,8 +36,8 @@ const start = onPage(
     await side(page, 'Screen of NODE1').click();
     await page.getByText('No signal').waitFor();
     await look('screen, off');
-    await page.getByRole('button', { name: 'Back to the room' }).click();
-    await side(page, 'Open the wiring list').click();
+    await page.getByRole('button', { name: 'Back to rack room' }).click();
+    await side(page, 'Open wiring list').click();
     await look('wiring list');
     await page.getByRole('button', { name: 'Connect NODE1 · NIC1' }).click();
     await page.getByRole('dialog').waitFor();
@@ -53,7 +53,7 @@ const start = onPage(
 /** The pager, which has a place of its own on a phone only. */
 const pager = onPage('Outage in the room', async (page, look) => {
   await importRun(page, outage());
-  await page.getByRole('button', { name: 'Whole room' }).waitFor();
+  await page.getByRole('button', { name: 'All racks' }).waitFor();
   await look('room, outage');
   await page.getByText('older message').click();
   await page.setViewportSize({ width: 390, height: 844 });
@@ -77,7 +77,7 @@ const work = onPage('Work in progress', async (page, look) => {
 /** How the users get at their mail, in a level that tells of it. */
 const ways = onPage('Ways to the mail', async (page, look) => {
   await importRun(page, waysShut());
-  const part = page.getByRole('region', { name: 'Ways to the mail' });
+  const part = page.getByRole('region', { name: 'Client access' });
   await part.getByText('0 of 120').waitFor();
   await part.getByText('They work on with their copies').waitFor();
   await part.scrollIntoViewIfNeeded();
@@ -87,7 +87,7 @@ const ways = onPage('Ways to the mail', async (page, look) => {
 const end = onPage('The end of a run', async (page, look) => {
   await importRun(page, around('level.ended', -1000));
   await page.getByRole('radio', { name: '60 times' }).click();
-  await page.getByRole('link', { name: 'Go to the debrief' }).waitFor();
+  await page.getByRole('link', { name: 'View debrief' }).waitFor();
   await look('ended');
 });
 

@@ -36,7 +36,7 @@ const kept = onPage('What a kept run changes', async (page, look, baseUrl) => {
   await page.getByRole('link', { name: 'Continue' }).waitFor();
   await look('title, with a run');
   await follow(page, baseUrl, '#/course');
-  await page.getByRole('link', { name: 'Go on' }).waitFor();
+  await page.getByRole('link', { name: 'Continue' }).waitFor();
   await look('course, with a run');
   await leaveBehind(page, 'progress', { version: 1, levels: hasMedal });
   await leaveBehind(page, `run:${LEVEL}`, runRecord(fileOf(won()), 'won'));
@@ -46,7 +46,7 @@ const kept = onPage('What a kept run changes', async (page, look, baseUrl) => {
   await leaveBehind(page, `set-aside:${LEVEL}:1766400000000`, runRecord(halfWay()));
   await leaveBehind(page, `set-aside:${LEVEL}:1766300000000`, '{"cut off');
   await page.reload();
-  await page.getByText('2 runs put aside').click();
+  await page.getByText('2 archived runs').click();
   await look('course, with runs put aside');
 });
 

@@ -113,7 +113,7 @@ const clusterLog = atDesk(
   async (desk, look) => {
     const { page } = desk;
     await desk.start('All Programs', 'Accessories', 'cluster.log - Notepad');
-    const lines = page.getByRole('listbox', { name: 'cluster.log of NODE2' });
+    const lines = page.getByRole('listbox', { name: 'cluster.log on NODE2' });
     await lines.getByRole('option').first().waitFor();
     await look('cluster.log, after a failure');
     await page.keyboard.press('Control+f');
@@ -188,7 +188,7 @@ const load = atDesk(
     await desk.row('clussvc.exe').click();
     await look('task manager, processes');
     await desk.tab('Performance');
-    await page.getByText('No Exchange virtual server is on this node.').waitFor();
+    await page.getByText('This node does not host an Exchange Virtual Server.').waitFor();
     await look('task manager, performance');
     await page.getByRole('radio', { name: '60 times' }).click();
     await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
