@@ -4,7 +4,7 @@ import type { ConsoleId } from '#levels';
 import { type IconName, type LazyView, lazyView } from '#ui';
 import type { ConsoleProps } from './shared/console-props.ts';
 
-/** Folders of the Start menu in which a console can lie, in their order. */
+/** The Start menu folders that can contain consoles, in order. */
 export const startMenuFolders = [
   'administrativeTools',
   'microsoftExchange',
@@ -16,26 +16,26 @@ export const startMenuFolders = [
   'exchangeCd',
 ] as const;
 
-/** A folder of the Start menu. */
 export type StartMenuFolder = (typeof startMenuFolders)[number];
 
-/** What the desktop knows of a console without loading it. */
+/** The console metadata that the desktop needs before it loads the console. */
 export interface ConsoleEntry {
   readonly icon: IconName;
   readonly folder: StartMenuFolder;
-  /** Whether an icon for it lies on the desktop as well. */
+  /** Whether the console also has a desktop icon. */
   readonly onDesktop?: true;
   readonly width: number;
   readonly height: number;
-  /** Whether it is there on this server; without it, on every one. */
+  /** Whether the console is installed on a server. If omitted, it is installed on all servers. */
   readonly isInstalled?: (world: World, node: string) => boolean;
-  /** The console itself, in a chunk of its own. */
+  /** The console component, lazily loaded from a separate chunk. */
   readonly load: LazyView<ConsoleProps>;
 }
 
 /**
- * Every console. A console is the named export of `<id>/<id>.tsx` with {@link ConsoleProps}; it fills the window that the
- * desktop gives it and draws no title bar of its own. Its title is the text `desktop.console.<id>`.
+ * The console registry. Each console is a named export of `<id>/<id>.tsx` that accepts {@link ConsoleProps}.
+ * The desktop provides the window and title bar, using the translation key `desktop.console.<id>` for the
+ * title.
  */
 export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
   'cluster-administrator': {
@@ -223,7 +223,7 @@ export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
   },
 };
 
-/** Fetches consoles before anybody opens them: later there may be no line. */
+/** Loads consoles in advance so that they still open if the browser goes offline. */
 export async function preloadConsoles(ids: readonly ConsoleId[]): Promise<void> {
   await Promise.all(ids.map((id) => consoles[id].load.preload()));
 }

@@ -1,21 +1,23 @@
 import type { BackupContent, BackupKind, BackupSet, CommandOf, ComputerNode } from '#domain';
 import { backupsOf } from '#domain/selectors';
 
-/** Where a backup goes, as the wizards and the tab Backup ask for it. */
+/** The backup destination entered in a wizard or on the Backup tab. */
 export interface Destination {
   readonly mediaType: 'tape' | 'file';
   readonly path: string;
 }
 
-/** What stands in the fields at first: a file, as Windows proposes it. */
+/** Tape is selected initially. The path is the file name that Windows proposes. */
 export const firstDestination: Destination = { mediaType: 'tape', path: 'C:\\Backup.bkf' };
 
-/** The medium as commands name it. */
+/** Returns the `media` value for a command: `Tape` or the file path. */
 export function mediaOf({ mediaType, path }: Destination): string {
   return mediaType === 'tape' ? 'Tape' : path.trim();
 }
 
-/** The one command that a wizard, or Start Backup, ends in. An empty path is no medium, which the engine says. */
+/**
+ * Builds the backup command. An empty path is sent as a space so that the engine rejects it as invalid media.
+ */
 export function backUpCommand(
   node: string,
   kind: BackupKind,
@@ -24,20 +26,20 @@ export function backUpCommand(
   return { type: 'backUpNode', node, kind, media: mediaOf(destination) || ' ' };
 }
 
-/** One line of Restore and Manage Media. */
+/** A row on the Restore and Manage Media tab. */
 export interface SetRow {
   readonly id: string;
   readonly set: BackupSet;
 }
 
-/** The backups of a computer, newest first. */
+/** Lists a computer's backup sets, newest first. */
 export function setRows(node: ComputerNode): readonly SetRow[] {
   return backupsOf(node)
     .map((set) => ({ id: String(set.number), set }))
     .toReversed();
 }
 
-/** What a set holds in the order in which it is told; the floppy is no part of the medium. */
+/** Returns the contents of a backup set in display order. The ASR floppy disk is not included. */
 export function contentsOf({ contents }: BackupSet): readonly BackupContent[] {
   return contents;
 }

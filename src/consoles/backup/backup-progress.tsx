@@ -9,12 +9,12 @@ export interface BackupProgressProps {
   readonly job: Job;
   readonly node: string;
   readonly now: number;
-  /** Ends the work before its time; only a backup can be cancelled. */
+  /** Cancels the job. A backup can be canceled, but a restore cannot. */
   readonly onCancel: () => void;
   readonly onClose: () => void;
 }
 
-/** How far a backup or a restore is. The work goes on when the window is closed. */
+/** Shows the progress of a backup or restore. The job continues if the dialog is closed. */
 export function BackupProgress({ job, node, now, onCancel, onClose }: BackupProgressProps): ReactNode {
   const { t } = useTranslation(['consoles-backup', 'consoles-cluadmin']);
   const isBackup = job.jobKind === 'backUpNode';

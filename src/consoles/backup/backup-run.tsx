@@ -16,7 +16,7 @@ export interface BackupRunProps {
   readonly onClose: () => void;
 }
 
-/** A run that was begun here: its progress, then what it asks for: the floppy of a recovery set, or a restart. */
+/** Shows a job's progress and then prompts for the ASR floppy disk or a restart, if required. */
 export function BackupRun(props: BackupRunProps): ReactNode {
   const { job, computer, commands, onClose } = props;
   if (job.state === 'done' && job.jobKind === 'restoreSystemState') return <Restart {...props} />;
@@ -50,7 +50,10 @@ function Restart({ computer, commands, onClose }: BackupRunProps): ReactNode {
   );
 }
 
-/** Asks for a blank floppy, writes it, and says what to write on its label; or warns that the set is incomplete. */
+/**
+ * Prompts for a blank floppy disk, writes it and shows its label. If the user cancels, warns that the ASR set
+ * is incomplete.
+ */
 export function Floppy({ computer, world, commands, onClose }: Omit<BackupRunProps, 'job'>): ReactNode {
   const { t, i18n } = useTranslation('consoles-backup');
   const [answer, setAnswer] = useState<'written' | 'skipped' | null>(null);

@@ -13,7 +13,7 @@ export interface BackupTabProps {
   readonly onStart: (command: Command) => void;
 }
 
-/** The tab Backup of the Advanced Mode: the System State by itself. */
+/** The Backup tab in Advanced Mode, which backs up only the System State. */
 export function BackupTab({ node, commands, onStart }: BackupTabProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   const [isTicked, setTicked] = useState(false);

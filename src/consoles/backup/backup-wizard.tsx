@@ -8,19 +8,19 @@ import { backUpCommand, type Destination, firstDestination } from './backup-mode
 import { DestinationFields } from './destination-fields.tsx';
 
 export interface BackupWizardProps {
-  /** The Automated System Recovery Preparation Wizard, or the Backup Wizard, which asks what to back up. */
+  /** Selects the Automated System Recovery Preparation Wizard or the general Backup Wizard. */
   readonly variant: 'asr' | 'backup';
   readonly node: string;
   readonly commands: Commands;
-  /** Sends the command; false = it was refused. */
+  /** Submits the command and returns whether it was accepted. */
   readonly onFinish: (command: Command) => boolean;
   readonly onCancel: () => void;
-  /** The link to Advanced Mode on the first page of the Backup Wizard. */
+  /** Called when the user clicks Advanced Mode on the Backup Wizard's first page. */
   readonly onAdvanced?: () => void;
   readonly presentation?: 'dialog' | 'window';
 }
 
-/** Welcome, what to back up, Backup Destination, Completing (A-5): one command at the end. */
+/** Collects the backup type and destination, then submits a single backup command (A-5). */
 export function BackupWizard(props: BackupWizardProps): ReactNode {
   const { variant, node, commands, onAdvanced } = props;
   const { t } = useTranslation('consoles-backup');

@@ -27,7 +27,7 @@ import './backup.css';
 
 const kinds: readonly Job['jobKind'][] = ['backUpNode', 'restoreSystemState'];
 
-/** Backup of one server: it opens as a wizard, and from there in Advanced Mode with its tabs. */
+/** The Backup utility. It starts in wizard mode and can switch to the tabbed Advanced Mode. */
 export function Backup({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   useWindowTitle(t('title'));
@@ -64,50 +64,41 @@ export function Backup({ session, node, world }: ConsoleProps): ReactNode {
     onDialog: setDialog,
     onWizardMode: () => setMode('wizard'),
   });
+  const context = { world, computer, commands };
   return (
     <ConsoleFrame
-      menuBar={
-        <ActionMenuBar
-          id="job"
-          label={t('menu.job')}
-          exitLabel={t('menu.exit')}
-          entries={[{ id: 'backup', label: t('menu.backup'), onAction: () => setTab('backup') }]}
-          others={[{ id: 'tools', label: t('menu.tools'), entries: tools }]}
-        />
-      }
+      menuBar={<BackupMenuBar tools={tools} onBackup={() => setTab('backup')} />}
       statusBar={<StatusBar parts={[t('status', { node })]} />}
     >
-      <Tabs
-        world={world}
-        computer={computer}
-        commands={commands}
-        tab={tab}
-        onTab={setTab}
-        onStart={start}
-        onWizard={setDialog}
-      />
-      <Dialogs
-        dialog={dialog}
-        world={world}
-        computer={computer}
-        commands={commands}
-        onFinish={start}
-        onClose={() => setDialog(null)}
-      />
+      <Tabs {...context} tab={tab} onTab={setTab} onStart={start} onWizard={setDialog} />
+      <Dialogs dialog={dialog} {...context} onFinish={start} onClose={() => setDialog(null)} />
       {job !== null && job.id === watched ? (
-        <BackupRun
-          job={job}
-          computer={computer}
-          world={world}
-          commands={commands}
-          onClose={() => setWatched(null)}
-        />
+        <BackupRun job={job} {...context} onClose={() => setWatched(null)} />
       ) : null}
     </ConsoleFrame>
   );
 }
 
-/** The menu Tools of the Advanced Mode. */
+function BackupMenuBar({
+  tools,
+  onBackup,
+}: {
+  tools: readonly MenuEntry[];
+  onBackup: () => void;
+}): ReactNode {
+  const { t } = useTranslation('consoles-backup');
+  return (
+    <ActionMenuBar
+      id="job"
+      label={t('menu.job')}
+      exitLabel={t('menu.exit')}
+      entries={[{ id: 'backup', label: t('menu.backup'), onAction: onBackup }]}
+      others={[{ id: 'tools', label: t('menu.tools'), entries: tools }]}
+    />
+  );
+}
+
+/** Builds the Tools menu for Advanced Mode. */
 function toolsMenu(
   t: TFunction<'consoles-backup'>,
   floppy: Verdict,

@@ -8,11 +8,11 @@ import type { Destination } from './backup-model.ts';
 export interface DestinationFieldsProps {
   readonly destination: Destination;
   readonly onChange: (destination: Destination) => void;
-  /** What the engine says to a backup onto it. */
+  /** The engine's verdict on backing up to this destination. */
   readonly verdict: Verdict;
 }
 
-/** Backup media type, and the name of the file where it is one. What will be regretted later is said at once. */
+/** The inputs for the media type and file name, with any warnings about the destination. */
 export function DestinationFields({ destination, onChange, verdict }: DestinationFieldsProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   const { mediaType, path } = destination;

@@ -15,7 +15,9 @@ export interface RestoreTabProps {
   readonly onStart: (command: Command) => void;
 }
 
-/** Restore and Manage Media: every backup of this computer with what is in it, and the way back for the System State. */
+/**
+ * The Restore and Manage Media tab, which lists this computer's backups and restores the System State (A-10).
+ */
 export function RestoreTab({ world, computer, commands, onStart }: RestoreTabProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   const [selected, setSelected] = useState<string | null>(null);

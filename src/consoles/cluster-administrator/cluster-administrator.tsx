@@ -108,7 +108,7 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
   );
 }
 
-/** The menu of what is selected in one half of the window. */
+/** Returns the File menu items for the object that is selected in `pane`. */
 function menuIn(
   world: World,
   selection: ClusterSelection,
@@ -119,7 +119,7 @@ function menuIn(
   return object === null ? [] : fileMenu(world, object, commands.query);
 }
 
-/** The foot of the window: how much is shown, what is on its way, and which cluster it is. */
+/** The status bar: object count, number of pending groups and cluster name. */
 function Status({
   world,
   isConnected,
@@ -143,7 +143,7 @@ function Status({
   );
 }
 
-/** The connection of this window and what has become of it by now. */
+/** Tracks this window's connection to the cluster and whether it still works. */
 function useConnection(node: string, world: World) {
   const [connection, setConnection] = useState<Connection | null>(null);
   const from = nodeNamed(world, node);
@@ -157,7 +157,7 @@ interface CommandPanesProps {
   readonly world: World;
   readonly isConnected: boolean;
   readonly commands: Commands;
-  /** Menu of what is selected in one half of the window, for the keyboard's shortcuts. */
+  /** Returns the menu items for the selection in a pane. Keyboard shortcuts run these items. */
   readonly itemsIn: (pane: ClusterPane) => readonly ModelItem[];
   readonly run: (action: MenuAction) => void;
   readonly setDialog: (dialog: DialogRequest | null) => void;
@@ -165,7 +165,7 @@ interface CommandPanesProps {
   readonly setSelection: (selection: ClusterSelection) => void;
 }
 
-/** Tree and list with menus, shortcuts and dragging. */
+/** The tree and list panes, with context menus, keyboard shortcuts and drag and drop. */
 function CommandPanes(props: CommandPanesProps): ReactNode {
   const { world, isConnected, commands, itemsIn, run, setDialog, selection, setSelection } = props;
   const { t } = useTranslation('consoles-cluadmin');
@@ -190,14 +190,14 @@ function CommandPanes(props: CommandPanesProps): ReactNode {
     else setDialog({ kind: 'properties', object: opened });
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: dragging is the mouse's way; the menus do the same by keyboard
+    // biome-ignore lint/a11y/noStaticElementInteractions: the menus provide a keyboard alternative to dragging
     <div
       className="cluadmin-panes"
       data-busy={isConnected && busyGroups(world) > 0 ? 'yes' : undefined}
       data-dragging={drag === null ? undefined : drag.overKey === null ? 'no' : 'yes'}
       onPointerDownCapture={(event) => {
         workIn(event.target);
-        // Lists and trees keep the event for themselves.
+        // Use the capture phase because lists and trees stop the event from bubbling.
         onPointerDown(event);
       }}
       onKeyDown={(event) => onShortcut(event, itemsIn(paneOf(event.target) ?? selection.pane), run)}
@@ -256,7 +256,7 @@ function LostConnection({
   );
 }
 
-/** The object of a line of the tree or list. */
+/** Returns the object for a tree or list row key. */
 function objectAt(world: World, key: string): ClusterObject | null {
   const root = clusterTree(world);
   const row = root === null ? null : findRow(root, key);
@@ -265,7 +265,7 @@ function objectAt(world: World, key: string): ClusterObject | null {
   return key.startsWith('res:') ? { kind: 'resource', id: key as `res:${string}` } : null;
 }
 
-/** What a dragged thing, or what lies under it, is called. */
+/** Returns the display name of a drag source or drop target. */
 function nameAt(world: World, key: string | null): string | null {
   const object = key === null ? null : objectAt(world, key);
   if (object === null) return null;
@@ -273,7 +273,6 @@ function nameAt(world: World, key: string | null): string | null {
   return node === null ? renamableName(world, object) : (world.entities.node[node]?.name ?? null);
 }
 
-/** What can be taken by the mouse and dropped somewhere. */
 const draggable: readonly (ClusterObject['kind'] | undefined)[] = ['group', 'resource'];
 
 function droppedAction(world: World, fromKey: string, toKey: string): CommandAction | null {
@@ -290,7 +289,9 @@ function runAction(
   else setDialog(action);
 }
 
-/** Sends a command, after a question when there is something to ask or the engine warns. */
+/**
+ * Submits a command. Asks for confirmation first if the action requires it or the engine returns warnings.
+ */
 function ask(
   command: Command,
   question: Extract<MenuAction, { kind: 'command' }>['question'],
@@ -306,7 +307,7 @@ function ask(
   }
 }
 
-/** Keys that only lead through a half of the window. */
+/** Keys that do not make the focused pane the active one. */
 const passingKeys: readonly string[] = ['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'F10', 'Escape'];
 
 const shortcuts: Readonly<Record<string, string>> = { Delete: 'delete', F2: 'rename' };

@@ -2,10 +2,10 @@ import type { World } from '#domain';
 import type { Session } from '#session';
 import type { Commands } from '../shared/use-commands.tsx';
 
-/** What every dialog of Cluster Administrator gets. */
+/** Props shared by all Cluster Administrator dialogs. */
 export interface ClusterDialogProps {
   readonly session: Session;
-  /** The server on whose desktop it runs. */
+  /** The name of the server that the console runs on. */
   readonly node: string;
   readonly world: World;
   readonly commands: Commands;

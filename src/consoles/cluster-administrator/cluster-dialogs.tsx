@@ -21,7 +21,7 @@ export interface ClusterDialogsProps extends Omit<ClusterDialogProps, 'onClose'>
   readonly onConnected: (connection: Connection) => void;
 }
 
-/** Draws the dialog that is open, if any. */
+/** Renders the open dialog, if any. */
 export function ClusterDialogs(props: ClusterDialogsProps): ReactNode {
   const { dialog, setDialog, onConnected, ...rest } = props;
   const onClose = () => setDialog(null);
@@ -82,7 +82,7 @@ function connectLocally({ session, node }: Place, onConnected: Connected, otherw
   tryToConnect({ session, node }, '.', onConnected, otherwise);
 }
 
-/** After Add Nodes on a computer that was no member before: by the cluster's name when the local way fails. */
+/** Tries a local connection, then the cluster name. Add Nodes can run on a computer outside the cluster. */
 function connectAnywhere({ session, node }: Place, onConnected: Connected, otherwise: () => void): void {
   const name = session.frame().world.cluster?.name ?? '.';
   tryToConnect({ session, node }, '.', onConnected, () =>

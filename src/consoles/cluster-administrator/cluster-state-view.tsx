@@ -5,7 +5,7 @@ import { ConsoleFrame, KitLanguage, StatusBar } from '#ui';
 import { ClusterPanes, initialSelection, objectCount } from './views/cluster-panes.tsx';
 import './cluster-administrator.css';
 
-/** Cluster Administrator's view of a given world, without commands: for the debrief's slider. */
+/** A read-only Cluster Administrator view of a world, used by the debrief's time slider. */
 export function ClusterStateView({ world }: { readonly world: World }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [selection, setSelection] = useState(initialSelection);

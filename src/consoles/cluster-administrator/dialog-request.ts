@@ -2,7 +2,7 @@ import type { Command } from '#domain';
 import type { ClusterObject } from './model/cluster-object.ts';
 import type { Question } from './model/menu.ts';
 
-/** The dialog or wizard that Cluster Administrator shows in front of its window; one at a time. */
+/** Identifies the dialog or wizard that is open in Cluster Administrator. Only one can be open at a time. */
 export type DialogRequest =
   | { readonly kind: 'openConnection' }
   | { readonly kind: 'newCluster' }

@@ -13,7 +13,7 @@ import '../shared/windows-consoles.css';
 
 const tones = { INFO: undefined, WARN: 'warning', ERR: 'error' } as const;
 
-/** The Cluster service's own log of one server, read only and always up to date: it tells what Event Viewer leaves out. */
+/** A live, read-only view of a server's cluster log, which has more detail than Event Viewer. */
 export function ClusterLog({ node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('cluster-log');
   const { startsAtMs } = world;
@@ -77,12 +77,12 @@ export function ClusterLog({ node, world }: ConsoleProps): ReactNode {
   );
 }
 
-/** What the chosen line means, then what its component is and does. */
+/** Explains the selected line and the component that logged it. */
 function About({ log: { selected, size } }: { log: ClusterLogState }): ReactNode {
   const { t } = useTranslation('cluster-log');
   const hint = size === 0 ? '' : t('window.choose');
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long explanation is scrolled by keyboard.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll
     <section className="k-log-about" aria-label={t('window.explanation')} aria-live="polite" tabIndex={0}>
       {selected === null ? (
         hint
@@ -103,7 +103,6 @@ interface LinesProps {
   readonly onChosen: () => void;
 }
 
-/** The file itself. */
 function Lines({ log, node, startsAtMs, onChosen }: LinesProps): ReactNode {
   const { t } = useTranslation('cluster-log');
   const { drawn, selected, select } = log;
@@ -131,7 +130,7 @@ function Lines({ log, node, startsAtMs, onChosen }: LinesProps): ReactNode {
   );
 }
 
-/** What is not in the list, and the way to it. */
+/** Banners that report filtered, overwritten or not yet rendered lines. */
 function Strips({ log }: { log: ClusterLogState }): ReactNode {
   const { t } = useTranslation('cluster-log');
   const { shown, drawn, overwritten, size, filter } = log;
@@ -156,7 +155,7 @@ function Strips({ log }: { log: ClusterLogState }): ReactNode {
   );
 }
 
-/** Chooses the next hit and says what it is. */
+/** Selects the next match and returns its text, or null if there is none. */
 function findNext(log: ClusterLogState, search: Search, startsAtMs: number): string | null {
   const textOf = (line: Parameters<typeof lineText>[0]) => lineText(line, startsAtMs);
   const found = findIn(log.shown, log.selected?.id ?? null, search, textOf);
@@ -165,7 +164,7 @@ function findNext(log: ClusterLogState, search: Search, startsAtMs: number): str
   return textOf(found);
 }
 
-/** Whether the text is on the clipboard now; a page without a secure address has none. */
+/** Copies text and returns whether it succeeded. The clipboard is available only in a secure context. */
 async function copy(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Button, Dialog, NumberField } from '#ui';
 import type { ClusterLogState } from './use-cluster-log.ts';
 
-/** Go To: chooses the line with a number among those that are shown. */
+/** The Go To dialog, which selects a line by its position in the filtered log. */
 export function GoToDialog({ log, onClose }: { log: ClusterLogState; onClose: () => void }): ReactNode {
   const { t } = useTranslation(['cluster-log', 'ui']);
   const { shown, selected, select } = log;

@@ -2,7 +2,7 @@ import { clusterLogComponentKey, clusterLogLevelKey, clusterLogMeaning } from '#
 import type { ClusterLogComponent, ClusterLogLine } from '#domain/selectors';
 import { translate } from '#i18n';
 
-/** The components in the order of the menu. */
+/** The Cluster service components, in menu order. */
 export const components = [
   'INIT',
   'JOIN',
@@ -17,34 +17,32 @@ export const components = [
   'resource',
 ] as const;
 
-/** What the window leaves out; null = nothing. */
+/** The cluster log filter. A null component matches all components. */
 export interface LogFilter {
   readonly component: ClusterLogComponent | null;
-  /** Only warnings and errors. */
+  /** Whether to show only warnings and errors. */
   readonly problemsOnly: boolean;
 }
 
 /** Shows every line. */
 export const noFilter: LogFilter = { component: null, problemsOnly: false };
 
-/** What this very line means, with the fact behind it. */
+/** Returns an explanation of the line, including its supporting fact. */
 export function meaning({ type }: ClusterLogLine): string {
   return translate('cluster-log:window.about', { ...clusterLogMeaning(type, translate) });
 }
 
-/** What the component of a line is, and what the line's level means. */
+/** Returns a description of the line's component and severity. */
 export function explanation(line: ClusterLogLine): string {
   return [clusterLogComponentKey(line.component), clusterLogLevelKey(line.level)]
     .map((key) => translate(key, {}))
     .join(' ');
 }
 
-/** Whether anything is left out. */
 export function isFiltering({ component, problemsOnly }: LogFilter): boolean {
   return component !== null || problemsOnly;
 }
 
-/** The lines that the window shows. */
 export function filtered(lines: readonly ClusterLogLine[], filter: LogFilter): readonly ClusterLogLine[] {
   if (!isFiltering(filter)) return lines;
   const { component, problemsOnly } = filter;

@@ -4,22 +4,21 @@ import type { Direction } from '../shared/find-in.ts';
 import { components } from './log-lines.ts';
 import type { ClusterLogState } from './use-cluster-log.ts';
 
-/** The translator of the window's own texts. */
 export type LogText = TFunction<'cluster-log'>;
 
-/** What menus and keys can do. */
+/** The state and actions available to menu items and keyboard shortcuts. */
 export interface LogDeeds {
   readonly log: ClusterLogState;
   readonly close: () => void;
   readonly openFind: () => void;
-  /** Asks for the number of a line. */
+  /** Opens the Go To dialog. */
   readonly openGoTo: () => void;
-  /** Goes on with the last search, or asks for one. */
+  /** Repeats the last search, or opens the Find dialog if there has been none. */
   readonly findAgain: (direction: Direction) => void;
   readonly copy: () => void;
 }
 
-/** File, Edit and View. */
+/** Builds the File, Edit and View menus. */
 export function logMenus(t: LogText, deeds: LogDeeds): readonly MenuItem[] {
   const menu = (id: 'file' | 'edit' | 'view', children: readonly MenuEntry[]): MenuItem => {
     const label = t(`window.${id}`);
@@ -32,7 +31,7 @@ export function logMenus(t: LogText, deeds: LogDeeds): readonly MenuItem[] {
   ];
 }
 
-/** Keys that work anywhere in the window. */
+/** Returns the keyboard shortcuts that apply to the whole window. */
 export function logKeys({ log, openFind, openGoTo, findAgain, copy }: LogDeeds): WindowKeys {
   return [
     { key: 'Control+f', onPress: openFind },

@@ -3,10 +3,10 @@ import type { World } from '#domain';
 import { byOwnClock, type ClusterLogLine, clusterLog } from '#domain/selectors';
 import { filtered, type LogFilter, noFilter } from './log-lines.ts';
 
-/** So many lines are drawn at first, and so many more each time somebody asks: a long log stays quick. */
+/** Lines are rendered in batches of this size to keep long logs responsive. */
 const PAGE_LINES = 200;
 
-/** Everything that the window remembers while it lives, and the lines that follow from it. */
+/** The log window's view settings and the lines derived from them. */
 export interface ClusterLogState {
   readonly filter: LogFilter;
   readonly setFilter: (filter: LogFilter) => void;
@@ -14,23 +14,23 @@ export interface ClusterLogState {
   readonly setWraps: (wraps: boolean) => void;
   readonly selected: ClusterLogLine | null;
   readonly select: (id: string | null) => void;
-  /** How many lines the file holds. */
+  /** The total number of lines in the log file. */
   readonly size: number;
   readonly overwritten: number;
-  /** Lines that pass the filter, the oldest first. */
+  /** The lines that match the filter, oldest first. */
   readonly shown: readonly ClusterLogLine[];
-  /** The newest of them, as many as are drawn: up to the chosen line at least. */
+  /** The most recent matching lines, which are the ones rendered. Always includes the selected line. */
   readonly drawn: readonly ClusterLogLine[];
   readonly drawMore: () => void;
 }
 
-/** The file of one server and how the window shows it. */
+/** Reads a server's cluster log and manages filtering, selection and paging. */
 export function useClusterLog(world: World, node: string): ClusterLogState {
   const [filter, setFilter] = useState(noFilter);
   const [wraps, setWraps] = useState(true);
   const [selectedId, select] = useState<string | null>(null);
   const [wantedLines, setLines] = useState(PAGE_LINES);
-  // The log follows from the events: a world in which only states changed leaves it as it is.
+  // The log is derived from events, so other state changes do not require recomputing it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   const log = useMemo(() => {
     const { lines, overwritten } = clusterLog(world, node);

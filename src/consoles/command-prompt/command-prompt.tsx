@@ -21,7 +21,7 @@ import type { Entry } from './terminal.ts';
 import { type TerminalControl, useTerminal } from './use-terminal.ts';
 import './command-prompt.css';
 
-/** The command prompt of one server: what was printed, and the line that is being typed below it. */
+/** A server's Command Prompt window. */
 export function CommandPrompt({ session, node, openConsole }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-prompt');
   const control = useTerminal(session, node);
@@ -36,7 +36,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   }, [isOver, close]);
   const { backupsOpened } = terminal;
   const hasBackup = session.level.tools.includes('backup');
-  const openedBefore = useRef(backupsOpened); // a desktop that is shown again runs its effects again
+  const openedBefore = useRef(backupsOpened); // Effects run again when a hidden desktop reappears.
   useEffect(() => {
     if (openedBefore.current === backupsOpened) return;
     openedBefore.current = backupsOpened;
@@ -53,7 +53,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
     <div
       ref={screen}
       className="prompt"
-      // What is marked with the mouse stays marked, so that it can be copied.
+      // Do not move the focus while text is selected, so that the user can copy it.
       onPointerUp={() => document.getSelection()?.isCollapsed !== false && input.current?.focus()}
     >
       <div className="prompt-log" role="log" aria-label={t('window.log')}>
@@ -92,7 +92,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   );
 }
 
-/** One piece of the scroll-back. Output is kept as keys and values, so that it follows the language. */
+/** Renders a scrollback entry. Output is translated at render time so that it follows language changes. */
 function EntryView({ entry }: { entry: Entry }): ReactNode {
   const { t } = useTranslation('consoles-prompt');
   if (entry.kind === 'greeting') return <div className="prompt-entry">{t('window.banner')}</div>;
@@ -113,7 +113,7 @@ function EntryView({ entry }: { entry: Entry }): ReactNode {
   );
 }
 
-/** Output in the order in which it is read. Nothing in it ever changes places, so that its number names it. */
+/** Renders output lines to text blocks. They are never reordered, so the index is a stable key. */
 function pieces(output: readonly PromptLine[], texts: PromptTexts) {
   return output.map((line, id) => ({
     id,
@@ -122,7 +122,7 @@ function pieces(output: readonly PromptLine[], texts: PromptTexts) {
   }));
 }
 
-/** A window that has just been opened is there to be typed in, unless something else is in use. */
+/** Focuses the input when the window opens, unless an element outside the window has the focus. */
 function useFirstFocus(input: RefObject<HTMLInputElement | null>): void {
   useEffect(() => {
     const element = input.current;
@@ -139,7 +139,7 @@ interface LineKeys {
   readonly world: () => Parameters<typeof complete>[1];
 }
 
-/** Keys of the line editor. Shift+Tab is left alone, so that the keyboard always finds a way out. */
+/** Handles the line editor's keys. Shift+Tab is not intercepted, which avoids a keyboard trap. */
 function useLineKeys({ control, line, setLine, world }: LineKeys) {
   const { turn, enter, interrupt } = control;
   const isWaiting = turn.waiting !== null;

@@ -1,26 +1,25 @@
 import type { World } from '#domain';
 import { type Completion, completeLine } from '#prompt';
 
-/** The line that is being typed, with what arrow keys and Tab remember about it. */
+/** The input line, with its history navigation and tab completion state. */
 export interface EditedLine {
   readonly text: string;
-  /** Place in the history; null = the line is a new one. */
+  /** The index of the recalled history entry, or null for a new line. */
   readonly recalled: number | null;
-  /** The new line, while an older one is shown. */
+  /** The unfinished input, saved while a history entry is displayed. */
   readonly draft: string;
-  /** What Tab goes round in, and where it stands. */
+  /** The completions that Tab cycles through, and the current index. */
   readonly completion: (Completion & { readonly at: number }) | null;
 }
 
-/** An empty line. */
 export const emptyLine: EditedLine = { text: '', recalled: null, draft: '', completion: null };
 
-/** The line after typing. */
+/** Returns the state after the user types, which resets history navigation and completion. */
 export function edited(text: string): EditedLine {
   return { ...emptyLine, text };
 }
 
-/** Up and Down: an earlier line, or the next; below the newest comes the line that was begun. */
+/** Moves up or down through the history. Moving past the newest entry restores the unfinished input. */
 export function recall(line: EditedLine, history: readonly string[], direction: 'up' | 'down'): EditedLine {
   const from = line.recalled ?? history.length;
   const to = direction === 'up' ? Math.max(0, from - 1) : Math.min(history.length, from + 1);
@@ -31,7 +30,7 @@ export function recall(line: EditedLine, history: readonly string[], direction: 
   return { text, recalled: to, draft, completion: null };
 }
 
-/** Tab: the first thing that fits, then the next. The line stays as it is when nothing does. */
+/** Applies the next tab completion. Returns the line unchanged if nothing matches. */
 export function complete(line: EditedLine, world: World): EditedLine {
   const going = line.completion;
   const completion = going ?? { ...completeLine(world, line.text), at: -1 };

@@ -4,7 +4,10 @@ import type { PromptReader } from '#prompt';
 import { lineText } from '../shared/cluster-log-line.ts';
 import { textOfReason } from '../shared/reason-text.ts';
 
-/** How programs at the prompt read texts: pipes those of other programs in the language in use, files those of the log window. */
+/**
+ * Provides the text that commands read: piped output in the current language, and cluster log lines in the
+ * log window's format.
+ */
 export function promptReader(startsAtMs: number): PromptReader {
   return {
     text: (key, params) => translate(`consoles-prompt:line.${key}`, withOwnNames(params, translate)),

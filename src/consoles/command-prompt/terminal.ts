@@ -3,48 +3,45 @@ import { homeOf, type PromptLine, type PromptPlace, type PromptRun, promptText, 
 import type { Session } from '#session';
 import { promptReader } from './prompt-reader.ts';
 
-/** Something that stands in the window: the greeting, a line with its prompt, or output. */
+/** A scrollback entry: the banner, a typed command or its output. */
 export type Entry =
   | { readonly id: number; readonly kind: 'greeting' }
   | { readonly id: number; readonly kind: 'typed'; readonly prompt: string; readonly line: string }
   | { readonly id: number; readonly kind: 'output'; readonly output: readonly PromptLine[] };
 
-/** What a command prompt has on its screen and remembers. */
+/** The state of a Command Prompt window. */
 export interface Terminal {
   readonly place: PromptPlace;
   readonly entries: readonly Entry[];
   readonly nextId: number;
-  /** Earlier lines, the newest last. */
+  /** Previously entered commands, newest last. */
   readonly history: readonly string[];
-  /** How often a line asked for the window of Backup. */
+  /** The number of times that a command has requested the Backup window. */
   readonly backupsOpened: number;
 }
 
-/** A line that waits for the cluster, and the pasted lines after it. */
+/** A command that is waiting for the cluster, and any pasted lines queued behind it. */
 export interface Waiting {
   readonly run: PromptRun;
   readonly verdicts: readonly Verdict[];
-  /** Instant in ms at which it waits no longer; null = never. */
+  /** The simulated time in ms at which the wait times out, or null for no timeout. */
   readonly untilMs: number | null;
   readonly rest: readonly string[];
 }
 
-/** Where a window stands after a line. */
+/** The terminal's state after running a command. */
 export interface Turn {
   readonly terminal: Terminal;
   readonly waiting: Waiting | null;
-  /** `exit` was typed. */
+  /** Whether the user entered `exit`. */
   readonly isOver: boolean;
 }
 
-/** The part of a session that a prompt needs. */
 export type PromptSession = Pick<Session, 'frame' | 'submit'>;
 
-/** Entries that are kept; older ones scroll out of memory. */
 const mostEntries = 400;
 const mostHistory = 50;
 
-/** A window that has just been opened on a server. */
 export function newTerminal(node: string): Terminal {
   return {
     place: homeOf(node),
@@ -68,18 +65,18 @@ function print(terminal: Terminal, output: readonly PromptLine[]): Terminal {
   return output.length === 0 ? terminal : add(terminal, { kind: 'output', output });
 }
 
-/** Notes a line for the arrow keys; the same one twice running counts once. */
+/** Adds a line to the history, skipping blank lines and consecutive duplicates. */
 function remember(terminal: Terminal, line: string): Terminal {
   if (line.trim() === '' || terminal.history.at(-1) === line) return terminal;
   return { ...terminal, history: [...terminal.history, line].slice(-mostHistory) };
 }
 
-/** Shows a line that is not run, as after Ctrl+C. */
+/** Echoes a line followed by `^C` without running it. */
 export function abandon(terminal: Terminal, line: string): Terminal {
   return add(terminal, { kind: 'typed', prompt: promptText(terminal.place), line: `${line}^C` });
 }
 
-/** Runs lines one after the other, up to the first that has to wait. */
+/** Runs lines in order, stopping at the first command that has to wait. */
 export function typeLines(session: PromptSession, terminal: Terminal, lines: readonly string[]): Turn {
   let next = terminal;
   for (const [index, line] of lines.entries()) {
@@ -116,19 +113,19 @@ function finish(terminal: Terminal, run: PromptRun, verdicts: readonly Verdict[]
   return { ...print(terminal, output), place: { ...run.place, errorLevel: exitCode } };
 }
 
-/** Whether a wait is over: it is done, its time is up, or the run has ended. */
+/** Whether the command has completed, its wait has timed out or the run has ended. */
 export function isDue({ run, untilMs }: Waiting, world: World): boolean {
   if (run.waitFor?.done(world) !== false || world.goal.outcome !== 'running') return true;
   return untilMs !== null && world.now >= untilMs;
 }
 
-/** Ends a wait that is due: prints what became of it and goes on with the pasted lines. */
+/** Prints the result of a finished wait and runs any queued lines. */
 export function endWait(session: PromptSession, terminal: Terminal, waiting: Waiting): Turn {
   const ended = finish(terminal, waiting.run, waiting.verdicts, session.frame().world);
   return typeLines(session, ended, waiting.rest);
 }
 
-/** Ctrl+C in a wait: the prompt comes back, what was begun goes on. */
+/** Handles Ctrl+C during a wait. The prompt returns, but the cluster operation continues. */
 export function breakWait(terminal: Terminal, { run }: Waiting): Turn {
   const broken = print(terminal, [{ kind: 'raw', text: '^C' }]);
   return { terminal: { ...broken, place: run.place }, waiting: null, isOver: false };

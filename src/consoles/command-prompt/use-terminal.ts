@@ -2,16 +2,16 @@ import { useCallback, useEffect, useState } from 'react';
 import type { Session } from '#session';
 import { abandon, breakWait, endWait, isDue, newTerminal, type Turn, typeLines } from './terminal.ts';
 
-/** A window's terminal and what can be done with it. */
+/** A terminal's state and input handlers. */
 export interface TerminalControl {
   readonly turn: Turn;
-  /** Runs lines, one or, when pasted, several. */
+  /** Runs one typed line or several pasted lines. */
   readonly enter: (lines: readonly string[]) => void;
-  /** Ctrl+C: breaks a wait, or leaves the line that was begun. */
+  /** Handles Ctrl+C by interrupting the wait or discarding the input line. */
   readonly interrupt: (line: string) => void;
 }
 
-/** Keeps the terminal of one window and ends its waits when the world has come so far. */
+/** Manages a window's terminal and completes pending commands as the simulation advances. */
 export function useTerminal(session: Session, node: string): TerminalControl {
   const [turn, setTurn] = useState<Turn>(() => ({
     terminal: newTerminal(node),

@@ -18,7 +18,7 @@ export interface AdministratorsSheetProps {
   readonly onClose: () => void;
 }
 
-/** Properties of the group Administrators of one computer: who administers it (L-47, E-35). */
+/** The property sheet for editing the members of the local Administrators group (L-47, E-35). */
 export function AdministratorsSheet({
   world,
   computer,

@@ -22,7 +22,7 @@ interface ListRow {
   readonly opens: Place | null;
 }
 
-/** Computer Management of one server: its own users and groups (L-47). */
+/** The Computer Management console, which shows a server's local users and groups (L-47). */
 export function ComputerManagement({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session, node);

@@ -1,7 +1,7 @@
 import type { CommandOf } from '#domain';
 import { localAdministratorsGroup } from '#domain/selectors';
 
-/** Groups that each computer has from the start, as the console lists them. */
+/** The built-in local groups, in display order. */
 export const localGroups = [
   'administrators',
   'backupOperators',
@@ -11,10 +11,9 @@ export const localGroups = [
   'users',
 ] as const;
 
-/** One of them. */
 export type LocalGroup = (typeof localGroups)[number];
 
-/** Their names, as commands and files write them. */
+/** The untranslated group names used in commands and files. */
 export const localGroupNames: Readonly<Record<LocalGroup, string>> = {
   administrators: localAdministratorsGroup,
   backupOperators: 'Backup Operators',
@@ -24,10 +23,10 @@ export const localGroupNames: Readonly<Record<LocalGroup, string>> = {
   users: 'Users',
 };
 
-/** Users of the computer itself. */
+/** The built-in local accounts. */
 export const localUsers = ['Administrator', 'Guest'] as const;
 
-/** What puts an account into Administrators of the computer, or takes it out (L-47). */
+/** Returns a factory for commands that add or remove a member of the local Administrators group (L-47). */
 export const administratorsCommand =
   (node: string) =>
   (account: string, isIn: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({

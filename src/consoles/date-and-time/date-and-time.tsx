@@ -12,12 +12,15 @@ import { useWorldValue } from '../shared/use-world.ts';
 import { WarningList } from '../shared/warning-list.tsx';
 import '../shared/windows-consoles.css';
 
-/** What the clock of the computer shows. */
+/** Formats the time on a computer's system clock. */
 function shownBy({ startsAtMs, now }: World, node: ComputerNode | undefined): string {
   return formatClock(startsAtMs + now + (node === undefined ? 0 : clockOffset(node)));
 }
 
-/** Control Panel ▸ Date and Time: the computer's own clock, which Kerberos wants within five minutes of the domain's (F-31). */
+/**
+ * The Date and Time control panel. Kerberos requires the clock to be within five minutes of domain time
+ * (F-31).
+ */
 export function DateAndTime({ session, node }: ConsoleProps): ReactNode {
   const { t, i18n } = useTranslation(['consoles-windows', 'ui']);
   const commands = useCommands(session);

@@ -2,20 +2,23 @@ import type { World } from '#domain';
 import type { ConsoleId } from '#levels';
 import { consoles, type StartMenuFolder, startMenuFolders } from '../consoles.ts';
 
-/** A folder of the Start menu with the consoles in it that the level allows. */
+/** A Start menu folder and the consoles in it that the level allows. */
 export interface StartFolder {
   readonly folder: StartMenuFolder;
   readonly ids: readonly ConsoleId[];
 }
 
-/** The Start menu for these consoles; folders without one are left out. */
+/** Groups consoles by Start menu folder, omitting empty folders. */
 export function startFolders(ids: readonly ConsoleId[]): readonly StartFolder[] {
   return startMenuFolders
     .map((folder) => ({ folder, ids: ids.filter((id) => consoles[id].folder === folder) }))
     .filter((entry) => entry.ids.length > 0);
 }
 
-/** The consoles of a level that are there on a server: System Manager only where Exchange Setup has put it. */
+/**
+ * Filters a level's consoles to those installed on a server. For example, System Manager requires Exchange
+ * Setup.
+ */
 export function installedConsoles(
   allowed: readonly ConsoleId[],
   world: World,

@@ -3,24 +3,24 @@ import type { Session } from '#session';
 import { noWindows, reduceWindows, type WindowsState } from '#ui';
 import { isLoggedOn, screenState } from './screen-state.ts';
 
-/** Open windows of each server's desktop during one game. */
+/** The open windows on each server's desktop during a run. */
 interface DesktopStore {
   readonly windows: Map<string, WindowsState>;
 }
 
 const stores = new WeakMap<Session, DesktopStore>();
 
-/** The windows that were open on a server's desktop; none after it was off, or nobody logged on, in between. */
+/** Returns the windows last open on a server's desktop. A shutdown or logoff clears them. */
 export function rememberedWindows(session: Session, node: string): WindowsState {
   return storeOf(session).windows.get(node) ?? noWindows;
 }
 
-/** Keeps the windows of a server's desktop while another server is shown. */
+/** Saves a server's open windows so that they survive switching to another server. */
 export function rememberWindows(session: Session, node: string, windows: WindowsState): void {
   storeOf(session).windows.set(node, windows);
 }
 
-/** Opens a console on a server's desktop before that is shown; it fills the screen. */
+/** Opens a console maximized on a server's desktop. Call this before the desktop is displayed. */
 export function openOnDesktop(session: Session, node: string, id: ConsoleId): void {
   const options = { width: 0, height: 0, isMaximised: true };
   rememberWindows(session, node, reduceWindows(noWindows, { type: 'open', id, options }));
@@ -31,7 +31,7 @@ function storeOf(session: Session): DesktopStore {
   if (known !== undefined) return known;
   const store: DesktopStore = { windows: new Map() };
   stores.set(session, store);
-  // A computer that stops, or from which somebody logs off, loses its windows, whether or not its desktop is on the screen at that moment.
+  // Close a server's windows when it stops or the user logs off, even if its desktop is hidden.
   session.subscribe(({ world }) => {
     for (const node of store.windows.keys()) {
       if (screenState(world, node) !== 'running' || !isLoggedOn(world, node)) store.windows.delete(node);

@@ -10,7 +10,9 @@ import { LogonScreen } from './logon-screen.tsx';
 import { isLoggedOn, type ScreenState, screenState } from './screen-state.ts';
 import { WindowsDesktop } from './windows-desktop.tsx';
 
-/** Picture of one server's graphics card: a desktop while Windows runs and somebody is logged on, else what a monitor would show. */
+/**
+ * A server's screen: the desktop, the logon screen, Windows Setup or a status screen, depending on its state.
+ */
 export function KvmScreen({
   session,
   node,
@@ -29,7 +31,7 @@ export function KvmScreen({
   return <BlankScreen state={state} node={node} />;
 }
 
-/** A server without Windows starts from the CD: Setup has the whole screen, whatever tools the level allows. */
+/** A server without Windows boots from the CD into full-screen Setup, regardless of the level's tools. */
 function SetupScreen({ session, node }: { session: Session; node: string }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const world = useWorld(session);

@@ -4,7 +4,7 @@ import type { Session } from '#session';
 import { MessageBox } from '#ui';
 import { useCommands } from '../shared/use-commands.tsx';
 
-/** Start ▸ Log Off: asks, and then leaves the server with nobody logged on. */
+/** Asks for confirmation and then logs the user off the server. */
 export function LogOffQuestion({
   session,
   node,

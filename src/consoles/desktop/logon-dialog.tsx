@@ -17,7 +17,7 @@ export interface LogonDialogProps {
 
 type Step = 'form' | 'mustChange' | 'change';
 
-/** Log On to Windows; ends in `logOn`. A password that has to be changed is changed on the way (L-47). */
+/** The Log On to Windows dialog. It prompts for a new password if the account requires a change (L-47). */
 export function LogonDialog({ session, node, onClose, onShutDown }: LogonDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-cluadmin', 'ui']);
   const { query, submit } = useCommands(session);

@@ -1,17 +1,16 @@
 import type { CommandOf, World } from '#domain';
 import { accountNamed, givenPassword, localAdministrator, nodeNamed } from '#domain/selectors';
 
-/** Where an account is looked up: in the domain, or on the computer itself. */
+/** Whether to log on with a domain account or a local account. */
 export type LogOnTo = 'domain' | 'computer';
 
-/** What Log On to Windows asks for. */
 export interface LogonForm {
   readonly user: string;
   readonly password: string;
   readonly logOnTo: LogOnTo;
 }
 
-/** The dialog as it opens. A computer outside of a domain knows its own accounts only. */
+/** Returns the dialog's initial values. A computer outside a domain accepts only local accounts. */
 export function emptyLogon(world: World, node: string): LogonForm {
   return {
     user: 'Administrator',
@@ -20,7 +19,7 @@ export function emptyLogon(world: World, node: string): LogonForm {
   };
 }
 
-/** What OK sends. A name with the domain or the computer in front says itself where it belongs. */
+/** Builds the `logOn` command. A domain or computer prefix in the user name overrides `logOnTo`. */
 export function logonCommand(node: string, form: LogonForm, newPassword?: string): CommandOf<'logOn'> {
   const user = form.user.trim();
   const account = form.logOnTo === 'domain' || user === '' || user.includes('\\') ? user : `${node}\\${user}`;
@@ -33,7 +32,7 @@ export function logonCommand(node: string, form: LogonForm, newPassword?: string
   };
 }
 
-/** The note at the monitor: the password of Administrator, in the domain or of the computer. */
+/** Returns the domain or local Administrator password, which is shown as a note on the logon screen. */
 export function notedPassword(world: World, node: string): string {
   const row = nodeNamed(world, node);
   const isOutside = row !== undefined && row.domain === null;

@@ -8,12 +8,12 @@ import { ShutDownDialog } from './shut-down-dialog.tsx';
 
 type Step = 'welcome' | 'logon' | 'shutDown';
 
-/** A running server at which nobody is logged on: Welcome to Windows, then Log On to Windows. */
+/** The Welcome to Windows screen, shown when a server is running and no user is logged on. */
 export function LogonScreen({ session, node }: { session: Session; node: string }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [step, setStep] = useState<Step>('welcome');
   const box = useRef<HTMLElement>(null);
-  // Logging off takes away what had the focus; a game that opens on this screen keeps it where it is.
+  // Logging off removes the focused element. Take the focus only if no other element has it.
   useEffect(() => {
     if (document.activeElement === document.body) box.current?.querySelector('button')?.focus();
   }, []);

@@ -8,11 +8,11 @@ import './desktop.css';
 
 export interface ServerDesktopProps {
   readonly session: Session;
-  /** Name of the server to show; null shows nothing but keeps what is open on the others. */
+  /** The name of the server to show. Null hides the screen but preserves all open windows. */
   readonly node: string | null;
   /** The consoles that the level allows. */
   readonly tools: readonly ConsoleId[];
-  /** Without it the consoles offer no help. */
+  /** If omitted, the consoles do not offer help. */
   readonly onHelp?: ((topic: HelpTopic) => void) | undefined;
 }
 
@@ -22,8 +22,8 @@ interface Visited {
 }
 
 /**
- * The KVM: the screen of one server. Keep it mounted and change `node` to switch between servers: the desktops that
- * were shown before stay as they were, half-filled wizards included.
+ * The KVM switch, which shows one server's screen. Keep it mounted and change `node` to switch servers.
+ * Previously shown desktops keep their state, including unfinished wizards.
  */
 export function ServerDesktop({ session, node, tools, onHelp }: ServerDesktopProps): ReactNode {
   const [visited, setVisited] = useState<Visited>({ session, nodes: node === null ? [] : [node] });

@@ -10,7 +10,7 @@ type Choice = 'shutDown' | 'restart';
 
 const choices: readonly Choice[] = ['shutDown', 'restart'];
 
-/** Start ▸ Shut Down: an orderly end of Windows, or a restart. */
+/** The dialog for shutting down or restarting Windows. */
 export function ShutDownDialog({
   session,
   node,

@@ -1,10 +1,13 @@
 import { type RefObject, useEffect } from 'react';
 import { redrawLists } from '#ui';
 
-/** Keys of Windows that a browser would take for itself: help, its own search, a reload, a cursor in the page. */
+/** Windows function keys that the browser would otherwise use for help, find, reload and caret browsing. */
 const serverKeys: readonly string[] = ['F1', 'F3', 'F5', 'F7'];
 
-/** While the screen of a server is shown, the function keys are the server's: F5 refreshes the lists of its window, not the page. */
+/**
+ * Captures function keys while a server screen is shown, so that F5 refreshes the console instead of the
+ * page.
+ */
 export function useServerKeys(screen: RefObject<HTMLElement | null>, isShown: boolean): void {
   useEffect(() => {
     if (!isShown) return;
@@ -12,7 +15,7 @@ export function useServerKeys(screen: RefObject<HTMLElement | null>, isShown: bo
       const { current } = screen;
       const { target, key } = event;
       if (current === null || !(target instanceof Element) || !serverKeys.includes(key)) return;
-      // Ctrl+F5 stays the way to load the page anew.
+      // Ctrl+F5 still reloads the page.
       if (event.ctrlKey || event.altKey || event.metaKey) return;
       if (!current.contains(target) && !target.contains(current)) return;
       event.preventDefault();

@@ -31,7 +31,7 @@ export interface WindowsDesktopProps {
   readonly tools: readonly ConsoleId[];
 }
 
-/** The desktop of a running server: icons, Start menu, windows of the consoles. */
+/** A running server's desktop, with icons, the Start menu and console windows. */
 export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): ReactNode {
   const installed = useWorldValue(session, (world) => installedConsoles(tools, world, node).join());
   const ids = useMemo(() => tools.filter((id) => installed.split(',').includes(id)), [tools, installed]);
@@ -96,7 +96,9 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
   );
 }
 
-/** The help of each window: about what it shows at the moment, or else about the console. */
+/**
+ * Provides each window's Help action, which opens the current context topic or the console's general topic.
+ */
 function useHelp() {
   const { t } = useTranslation('consoles-cluadmin');
   const titleOf = useConsoleTitle();
@@ -110,17 +112,16 @@ function useHelp() {
   return { topics, helpOf };
 }
 
-/** What ends the work at the desktop. */
 type Leaving = 'shutDown' | 'logOff';
 
-/** Who is logged on, without what stands in front of a local account. */
+/** Returns the logged-on user's name without the computer prefix. */
 function userAt(world: World, name: string): string {
   const node = nodeNamed(world, name);
   const user = node === undefined ? null : loggedOnUser(node);
   return user?.split('\\').at(-1) ?? '';
 }
 
-/** A console with the world as it is now. Only what is inside the windows is drawn again when the world changes. */
+/** Subscribes a console to the world, so that changes re-render only the window's content. */
 function RunningConsole({
   id,
   session,
@@ -137,7 +138,7 @@ function RunningConsole({
   return <Console session={session} node={node} world={world} openConsole={openConsole} />;
 }
 
-/** The computer's own clock, which may be wrong (F-31). */
+/** Shows the computer's system clock, which may be skewed (F-31). */
 function Clock({ session, node }: { session: Session; node: string }): ReactNode {
   return useWorldValue(session, (world) => {
     const computer = nodeNamed(world, node);
@@ -163,7 +164,9 @@ function ConsoleWindow({ title, children }: { title: string; children: ReactNode
   );
 }
 
-/** The folders as they lie in Windows: some in All Programs, and System Tools in Accessories. */
+/**
+ * Nests the Start menu folders as Windows does: some under All Programs, and System Tools under Accessories.
+ */
 function arranged(
   folders: readonly MenuItem[],
   labelOf: (folder: 'allPrograms' | 'accessories') => string,
@@ -182,7 +185,7 @@ function arranged(
   ];
 }
 
-/** The title of a console, which menu, title bar and taskbar share: `desktop.console.<id>` in `consoles-cluadmin.json`. */
+/** Returns a lookup for console titles (`desktop.console.<id>` in `consoles-cluadmin.json`). */
 function useConsoleTitle(): (id: ConsoleId) => string {
   const { t } = useTranslation('consoles-cluadmin');
   return useCallback((id) => t(`desktop.console.${id}`), [t]);

@@ -12,19 +12,22 @@ import { PlaceFields, type PlaceKind } from './place-fields.tsx';
 export interface ChangeLetterProps {
   readonly node: string;
   readonly disk: number;
-  /** The volume as it is now. */
+  /** The volume's current state. */
   readonly bar: Extract<DiskBar, { kind: 'partition' }>;
   readonly commands: Commands;
   readonly onClose: () => void;
 }
 
-/** What can be done: a letter given or removed, and a folder likewise. */
+/** Lists the drive letter and mount point actions available for a volume. */
 function kindsOf({ path, letter, isMounted }: ChangeLetterProps['bar']): readonly PlaceKind[] {
   const kinds: readonly PlaceKind[] = ['letter', path === '' ? 'folder' : 'remove'];
   return isMounted && letter !== '' ? [...kinds, 'removeLetter'] : kinds;
 }
 
-/** Change Drive Letter and Paths. In a cluster the letter must be the same on all nodes (L-44); the disk carries it. A folder of another shared disk does instead (L-14). */
+/**
+ * The Change Drive Letter and Paths dialog. The letter is stored with the disk because it must match on all
+ * nodes (L-44). A volume can instead be mounted in a folder on another shared disk (L-14).
+ */
 export function ChangeLetter({ node, disk, bar, commands, onClose }: ChangeLetterProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [kind, setKind] = useState<PlaceKind>('letter');

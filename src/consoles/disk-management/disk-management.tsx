@@ -19,7 +19,7 @@ import '../shared/windows-consoles.css';
 
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 
-/** Disk Management of one server: volumes above, the disks as bars below (L-31 to L-44). */
+/** The Disk Management console, with a volume list above a graphical view of the disks (L-31 to L-44). */
 export function DiskManagement({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const texts = useDiskTexts();
@@ -178,7 +178,7 @@ function volumeColumns(t: Translate, texts: DiskTexts): readonly ListColumn<Disk
   ];
 }
 
-/** What the colours of the bars mean; simple volumes only where there are dynamic disks. */
+/** The color legend. Simple volumes are listed only if there is a dynamic disk. */
 function Legend({ hasDynamic }: { hasDynamic: boolean }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (

@@ -9,21 +9,24 @@ import {
   volumeName,
 } from '#domain/selectors';
 
-/** What Disk Management writes under "Disk 1". A disk that another node has reserved cannot be read (L-41). */
+/** The status shown below a disk's name. A disk that another node has reserved is unreadable (L-41). */
 export type DiskStatus = 'online' | 'notInitialised' | 'unreadable';
 
-/** The bar beside a disk. */
+/** The contents of a disk, drawn as a bar in the graphical view. */
 export type DiskBar =
   | {
       readonly kind: 'partition';
       readonly letter: string;
       readonly label: string;
       readonly fileSystem: 'NTFS' | 'FAT32' | 'RAW';
-      /** This computer has given the volume its letter: what another one formatted is not mounted by itself (L-57). */
+      /**
+       * Whether this computer has mounted the volume. Volumes formatted elsewhere are not mounted
+       * automatically (L-57).
+       */
       readonly isMounted: boolean;
-      /** `S:`, the path of its folder, or empty. */
+      /** The drive letter (such as `S:`) or mount point path. Empty if the volume has neither. */
       readonly place: string;
-      /** The path of the folder in which it is mounted; empty without one (L-14). */
+      /** The mount point path, or an empty string if there is none (L-14). */
       readonly path: string;
     }
   | {
@@ -35,23 +38,23 @@ export type DiskBar =
   | { readonly kind: 'unallocated' }
   | { readonly kind: 'unknown' };
 
-/** One disk of the graphical view. */
+/** A disk in the graphical view. */
 export interface DiskRow {
   readonly number: number;
-  /** Null for the local system disk, which the game does not let anybody touch. */
+  /** Null for the local system disk, which cannot be modified. */
   readonly disk: Disk | null;
   readonly status: DiskStatus;
-  /** A dynamic disk, which no cluster can use (L-31). */
+  /** Clusters do not support dynamic disks (L-31). */
   readonly isDynamic: boolean;
-  /** A disk with a GPT, which no cluster here can use (L-33). */
+  /** The simulated clusters do not support GPT disks (L-33). */
   readonly isGpt: boolean;
   readonly sizeMb: number;
-  /** Space that no file takes; 0 where there is no volume. */
+  /** Free space on the volume, or 0 if there is no volume. */
   readonly freeMb: number;
   readonly bar: DiskBar;
 }
 
-/** The local boot disk that each server has (L-60): on a bus of its own and outside the cluster. */
+/** Every server's boot disk. It is on a separate bus and is not managed by the cluster (L-60). */
 export const localDisk: DiskRow = {
   number: 0,
   disk: null,
@@ -71,13 +74,15 @@ export const localDisk: DiskRow = {
   },
 };
 
-/** The disks that Windows sees on this server: the local one, then those of the shared bus by number. */
+/** Lists the disks visible to a server: the local disk first, then the shared disks by number. */
 export function diskMap(world: World, node: ComputerNode): readonly DiskRow[] {
   const shared = visibleDisks(world, node.id).toSorted((a, b) => a.number - b.number);
   return [localDisk, ...shared.map((disk) => rowOf(world, node, disk))];
 }
 
-/** New disks without a signature: what the Initialize Disk wizard offers when the console opens. */
+/**
+ * Returns the disks that have no signature, which the Initialize Disk wizard offers when the console opens.
+ */
 export function disksToInitialise(map: readonly DiskRow[]): readonly DiskRow[] {
   return map.filter((row) => row.status === 'notInitialised');
 }
@@ -111,7 +116,7 @@ function rowOf(world: World, node: ComputerNode, disk: Disk): DiskRow {
   return { ...row, status: 'online', bar };
 }
 
-/** The volume that a running format is making, with how far it is (0 to 1); null when none is running. */
+/** Returns the bar for a format in progress, or null if there is none. `progress` ranges from 0 to 1. */
 function formattingBar(world: World, node: ComputerNode, disk: Disk): DiskBar | null {
   const job = jobsOf(world, 'formatVolume').find(
     ({ node: at, state, payload }) => at === node.id && state === 'running' && payload.disk === disk.number,

@@ -8,12 +8,11 @@ import type { DiskQuestion } from './disk-question.tsx';
 import { offeredLetters } from './drive-letters.ts';
 import { formatCommand, formatFields } from './partition-wizard-model.ts';
 
-/** What a menu item of a disk opens. */
+/** Identifies the dialog that a disk menu item opens. */
 export type OpenDialog =
   | { readonly kind: 'initialise'; readonly first: readonly number[] }
   | { readonly kind: 'partition' | 'format' | 'letter' | DiskQuestion; readonly disk: number };
 
-/** What the menu of a disk is made of. */
 export interface MenuNeeds {
   readonly row: DiskRow;
   readonly node: string;
@@ -22,7 +21,7 @@ export interface MenuNeeds {
   readonly open: (dialog: OpenDialog) => void;
 }
 
-/** The menu of a disk. What greys an item is the command's own answer. */
+/** Builds a disk's context menu. Commands that the engine would reject are disabled. */
 export function diskMenu(needs: MenuNeeds): readonly MenuItem[] {
   const { row, node, commands, t } = needs;
   const disk = row.number;
@@ -75,7 +74,7 @@ function item(
   return { id, label, isDisabled: why !== '', reason: why, onAction: () => open(dialog) };
 }
 
-/** What a command that needs a letter would answer with a letter that is free. */
+/** Validates a command using the first free drive letter. */
 function bestVerdict(commands: Commands, commandFor: (letter: string) => Command): Verdict {
   const free = offeredLetters((letter) => commands.query(commandFor(letter)))[0] ?? 'Z';
   return commands.query(commandFor(free));

@@ -14,8 +14,8 @@ export interface DiskPictureProps {
 }
 
 /**
- * The lower half of Disk Management: each disk with its bar. It is a list box at the same time: arrows choose a disk,
- * Enter, Shift+F10 or a long press open its menu, and each option speaks the whole disk.
+ * The graphical view of the disks, exposed as an accessible list box with one option per disk. Arrow keys
+ * select a disk. Enter, Shift+F10 or a long press opens its menu.
  */
 export function DiskPicture({ label, rows, selected, onSelect, menuFor }: DiskPictureProps): ReactNode {
   const list = useRef<HTMLDivElement>(null);
@@ -83,7 +83,7 @@ function DiskOption({ row, share, isSelected, isTabStop, onSelect }: DiskOptionP
   const texts = useDiskTexts();
   const isKnown = row.bar.kind !== 'unknown';
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the list box around it handles the keys of all options
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the parent list box handles keyboard input
     <div
       role="option"
       className="k-disk"
@@ -136,7 +136,7 @@ function BarText({ row }: { row: DiskRow }): ReactNode {
   );
 }
 
-/** Enter does what the menu key does: a disk has no single thing that a double-click would do. */
+/** Opens the context menu on Enter, because a disk has no default action. */
 function openMenu(event: KeyboardEvent): void {
   event.preventDefault();
   const target = event.target as Element;

@@ -8,7 +8,7 @@ import { WarningList } from '../shared/warning-list.tsx';
 import type { DiskRow } from './disk-map.ts';
 import { useDiskTexts } from './disk-texts.ts';
 
-/** Deeds that are done after a question: a volume is deleted, the disk becomes basic or dynamic, or gets an MBR. */
+/** The actions that need confirmation: deleting a volume, or converting a disk to basic, dynamic or MBR. */
 export type DiskQuestion = 'delete' | 'basic' | 'dynamic' | 'mbr';
 
 export interface DiskQuestionBoxProps {
@@ -19,7 +19,7 @@ export interface DiskQuestionBoxProps {
   readonly onClose: () => void;
 }
 
-/** Asks before a volume is deleted (its data are lost) or a disk is converted (L-31, L-33), with what the command warns of. */
+/** Confirms a volume deletion or disk conversion (L-31, L-33) and shows the engine's warnings. */
 export function DiskQuestionBox({ question, row, node, commands, onClose }: DiskQuestionBoxProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const texts = useDiskTexts();

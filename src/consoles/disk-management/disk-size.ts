@@ -1,13 +1,13 @@
 const GIGABYTE_MB = 1024;
 
-/** A size as Disk Management writes it: `502 MB`, `33.92 GB`. The unit is a key of the texts. */
+/** A size scaled for display, such as `502 MB` or `33.92 GB`. `unit` is a translation key. */
 export interface DiskSize {
   readonly value: number;
   readonly unit: 'mb' | 'gb';
   readonly digits: 0 | 2;
 }
 
-/** The size of a disk in the unit that reads best. */
+/** Scales a size to MB or GB for display. */
 export function diskSize(sizeMb: number): DiskSize {
   if (sizeMb < GIGABYTE_MB) return { value: sizeMb, unit: 'mb', digits: 0 };
   return { value: sizeMb / GIGABYTE_MB, unit: 'gb', digits: 2 };
@@ -16,8 +16,8 @@ export function diskSize(sizeMb: number): DiskSize {
 const NARROWEST = 0.45;
 
 /**
- * Width of a disk's bar as a share of the widest, 0.45 to 1. Larger disks get wider bars, as in the product, but
- * flattened, so that the bar of a small quorum disk still holds its text.
+ * Returns a bar's width relative to the widest bar, from 0.45 to 1. As in Windows, larger disks get wider
+ * bars. The scale is compressed so that the text still fits in a small quorum disk's bar.
  */
 export function barShare(sizeMb: number, largestMb: number): number {
   if (largestMb <= 0) return 1;

@@ -3,10 +3,10 @@ import { formatNumber, formatPercent } from '#i18n';
 import type { DiskRow } from './disk-map.ts';
 import { diskSize } from './disk-size.ts';
 
-/** The texts of a disk that list, picture and wizards share. */
+/** Formatters shared by the volume list, the graphical view and the wizards. */
 export interface DiskTexts {
   readonly size: (sizeMb: number) => string;
-  /** `EXDATA (S:)`, as the volume list names a volume. */
+  /** Formats a volume name, such as `EXDATA (S:)`. */
   readonly volume: (row: DiskRow) => string;
   readonly status: (row: DiskRow) => string;
   /** `Basic` or `Dynamic`. */
@@ -15,7 +15,7 @@ export interface DiskTexts {
   readonly layout: (row: DiskRow) => string;
 }
 
-/** {@link DiskTexts} in the language in use. */
+/** Returns the disk formatters for the current language. */
 export function useDiskTexts(): DiskTexts {
   const { t } = useTranslation(['consoles-windows', 'common']);
   const size = (sizeMb: number) => {
@@ -40,7 +40,7 @@ export function useDiskTexts(): DiskTexts {
   };
 }
 
-/** Whole per cent, cut. */
+/** Formats a fraction as a whole percentage, rounded down. */
 export function percent(fraction: number): string {
   return formatPercent(fraction, 0);
 }

@@ -3,7 +3,7 @@ import type { Verdict } from '#domain';
 const FIRST = 'D'.charCodeAt(0);
 const LAST = 'Z'.charCodeAt(0);
 
-/** Letters D to Z that Windows would take for this volume: those that the command's own query does not refuse. */
+/** Lists the drive letters from D to Z for which `tryLetter` reports no drive letter error. */
 export function offeredLetters(tryLetter: (letter: string) => Verdict): readonly string[] {
   const letters: string[] = [];
   for (let code = FIRST; code <= LAST; code += 1) {

@@ -8,15 +8,15 @@ import { FormatPage } from './format-page.tsx';
 import { formatCommand, type PartitionFields } from './partition-wizard-model.ts';
 
 export interface FormatDialogProps {
-  /** What the volume is now; letter and disk stay. */
+  /** The volume's current settings. Formatting does not change the letter or disk. */
   readonly volume: PartitionFields;
-  /** `S:`, or the path of its folder. */
+  /** The drive letter (such as `S:`) or mount point path. */
   readonly place: string;
   readonly commands: Commands;
   readonly onClose: () => void;
 }
 
-/** Format of a volume that is there: the same command as New Partition, after a question. */
+/** Reformats an existing volume after confirmation, using the same command as the New Partition Wizard. */
 export function FormatDialog({ volume, place, commands, onClose }: FormatDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [fields, setFields] = useState(volume);

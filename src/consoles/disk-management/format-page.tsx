@@ -8,7 +8,7 @@ export interface FormatPageProps {
   readonly change: (patch: Partial<PartitionFields>) => void;
 }
 
-/** File system and label, as wizard and dialog ask for them. */
+/** The file system and volume label inputs, shared by the partition wizard and the Format dialog. */
 export function FormatPage({ fields, change }: FormatPageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (

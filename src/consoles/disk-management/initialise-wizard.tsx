@@ -9,15 +9,15 @@ import { useDiskTexts } from './disk-texts.ts';
 
 export interface InitialiseWizardProps {
   readonly node: string;
-  /** Disks without a signature at this instant. */
+  /** The disks that currently have no signature. */
   readonly rows: readonly DiskRow[];
-  /** Numbers that are ticked at first. */
+  /** The numbers of the initially selected disks. */
   readonly first: readonly number[];
   readonly commands: Commands;
   readonly onClose: () => void;
 }
 
-/** Writes a signature on each disk that is ticked, and makes those dynamic that are ticked for it. */
+/** Writes a signature to each selected disk and optionally converts it to a dynamic disk. */
 export function InitialiseWizard({ node, rows, first, commands, onClose }: InitialiseWizardProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [ticked, setTicked] = useState<readonly number[]>(first);
@@ -105,7 +105,6 @@ interface TicksProps {
   readonly children: ReactNode;
 }
 
-/** A list of disks to tick. */
 function Ticks({ rows, ticked, onChange, children }: TicksProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const nameOf = useDiskNames();

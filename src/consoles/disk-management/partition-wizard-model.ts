@@ -2,25 +2,24 @@ import type { CommandOf, ReasonCode } from '#domain';
 import type { WizardSpec, WizardState } from '../shared/wizard-machine.ts';
 import type { DiskBar } from './disk-map.ts';
 
-/** Pages of the New Partition Wizard in order. */
+/** The New Partition Wizard's pages, in order. */
 export const partitionPages = ['welcome', 'type', 'size', 'letter', 'format', 'completing'] as const;
 
-/** One of them. */
 export type PartitionPage = (typeof partitionPages)[number];
 
-/** What the wizard asks for. */
+/** The input fields of the New Partition Wizard. */
 export interface PartitionFields {
   readonly node: string;
   readonly disk: number;
-  /** Empty while no letter is free. */
+  /** Empty if no drive letter is available. */
   readonly letter: string;
-  /** The folder that it gets instead of a letter (L-14); undefined while it gets a letter. */
+  /** The mount point to use instead of a drive letter, if any (L-14). */
   readonly mountPath?: string | undefined;
   readonly fileSystem: 'NTFS' | 'FAT32';
   readonly label: string;
 }
 
-/** Codes that the page with the letter can put right. */
+/** The errors to report on the drive letter page. */
 const letterCodes: readonly ReasonCode[] = [
   'letter.invalid',
   'letter.taken',
@@ -30,7 +29,7 @@ const letterCodes: readonly ReasonCode[] = [
   'mount.hostNotNtfs',
   'mount.folderTaken',
 ];
-/** Codes that the page with the label can put right. */
+/** The errors to report on the format page. */
 const formatCodes: readonly ReasonCode[] = [
   'name.empty',
   'name.tooLong',
@@ -38,7 +37,7 @@ const formatCodes: readonly ReasonCode[] = [
   'name.taken',
 ];
 
-/** Which page may go on when; the wizard ends in `formatVolume`. */
+/** Defines the New Partition Wizard, which submits `formatVolume`. */
 export const partitionWizard: WizardSpec<PartitionFields, PartitionPage> = {
   pagesOf: () => partitionPages,
   commandOf: formatCommand,
@@ -52,7 +51,7 @@ export const partitionWizard: WizardSpec<PartitionFields, PartitionPage> = {
       : null,
 };
 
-/** The wizard as it opens for a disk; `letter` is the first free one. */
+/** Returns the initial wizard state. `letter` is the first free drive letter. */
 export function newPartition(
   node: string,
   disk: number,
@@ -62,7 +61,6 @@ export function newPartition(
   return { page: 'welcome', fields: { node, disk, letter, fileSystem: 'NTFS', label } };
 }
 
-/** The one command that the wizard ends in. */
 export function formatCommand(fields: PartitionFields): CommandOf<'formatVolume'> {
   const { node, disk, fileSystem, label, letter, mountPath } = fields;
   const volume = { node, disk, fileSystem, label: label.trim() } as const;
@@ -71,7 +69,7 @@ export function formatCommand(fields: PartitionFields): CommandOf<'formatVolume'
     : { type: 'formatVolume', ...volume, letter: '', mountPath: mountPath.trim() };
 }
 
-/** What Format begins with: the volume as it is; one that cannot be read becomes NTFS. */
+/** Returns the Format dialog's initial values for a volume. A RAW volume defaults to NTFS. */
 export function formatFields(
   node: string,
   disk: number,

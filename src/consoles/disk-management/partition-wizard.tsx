@@ -29,7 +29,9 @@ export interface PartitionWizardProps {
   readonly onClose: () => void;
 }
 
-/** New Partition Wizard, or New Volume Wizard on a dynamic disk: one of either over the whole disk, letter, file system; ends in `formatVolume`. */
+/**
+ * The New Partition Wizard, or New Volume Wizard for a dynamic disk. The new volume always fills the disk.
+ */
 export function PartitionWizard({
   node,
   disk,
@@ -92,10 +94,10 @@ export function PartitionWizard({
 
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 
-/** Where the wizard's own words are. */
+/** The translation key prefix for each version of the wizard. */
 type Words = 'disk.partitionWizard' | 'disk.volumeWizard';
 
-/** A page that says itself why it cannot be left. */
+/** Builds a wizard page that displays its own validation error. */
 function pageOf(
   id: PartitionPage,
   words: Words,
@@ -148,7 +150,7 @@ function TypePage(): ReactNode {
   );
 }
 
-/** The other kinds need several disks, which is what makes them useless to a cluster. */
+/** Only simple volumes are offered. The other types span several disks, which a cluster cannot use. */
 function VolumeTypePage(): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const others = ['spanned', 'striped', 'mirrored', 'raid5'] as const;

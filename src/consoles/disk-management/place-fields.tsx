@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { RadioGroup, Select, TextField } from '#ui';
 
-/** Where a volume is to be found: under a letter, or in a folder of another volume (L-14). */
+/** Assigns or removes a volume's drive letter or mount point (L-14). `remove` removes the mount point. */
 export type PlaceKind = 'letter' | 'folder' | 'removeLetter' | 'remove';
 
 export interface PlaceFieldsProps {
@@ -16,7 +16,7 @@ export interface PlaceFieldsProps {
   readonly onPath: (path: string) => void;
 }
 
-/** The choice between letter and folder, with the field that goes with it; shared by the wizard and the dialog for a volume that is there. */
+/** The inputs for choosing a drive letter or mount point, for both new and existing volumes. */
 export function PlaceFields(props: PlaceFieldsProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { kind } = props;

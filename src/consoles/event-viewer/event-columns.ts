@@ -4,10 +4,9 @@ import { currentLanguage, formatClock } from '#i18n';
 import type { ListColumn } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 
-/** The translator of the Windows consoles' own texts. */
+/** The translation function for the Windows consoles' namespace. */
 export type WindowsText = TFunction<'consoles-windows'>;
 
-/** The columns of a log, as Event Viewer has them. */
 export function eventColumns(
   t: WindowsText,
   startsAtMs: number,
@@ -50,22 +49,24 @@ export function eventColumns(
   ];
 }
 
-/** Whom an event is about; only the Security log says so. A local account has its computer in front of it already. */
+/**
+ * Formats the User column, which only Security events fill in. Local accounts already have a computer prefix.
+ */
 export function userOf(t: WindowsText, { log, params }: WindowsEvent, domain: string): string {
   const account = log === 'Security' ? String(params['account'] ?? '') : '';
   if (account === '') return t('viewer.noUser');
   return account.includes('\\') ? account : `${domain}\\${account}`;
 }
 
-/** What kind of entry it is; only the Security log has kinds. */
+/** Formats the Category column, which only Security events fill in. */
 export function categoryOf(t: WindowsText, { log }: WindowsEvent): string {
   return t(log === 'Security' ? 'viewer.logonCategory' : 'viewer.noCategory');
 }
 
-/** Above any number of an event in a run. */
+/** An upper bound on the event sequence numbers in a run. */
 const MOST_EVENTS = 1_000_000;
 
-/** By time. Events of one instant keep the order in which they happened: their numbers rise. */
+/** Returns a key that sorts events by time, using the sequence number to break ties. */
 export function orderOf({ at, id }: Pick<WindowsEvent, 'at' | 'id'>): number {
   return at + Number.parseInt(id, 10) / MOST_EVENTS;
 }

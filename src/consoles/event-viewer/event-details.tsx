@@ -15,17 +15,19 @@ import { adviceText, descriptionText, meaningText } from './event-text.ts';
 
 export interface EventDetailsProps {
   readonly event: WindowsEvent;
-  /** The list that the arrows walk, as it is shown. */
+  /** The events in display order, used by the Previous and Next buttons. */
   readonly events: readonly WindowsEvent[];
   readonly node: string;
-  /** NetBIOS name of the domain, which stands before its accounts. */
+  /** The domain's NetBIOS name, used as a prefix for account names. */
   readonly domain: string;
   readonly startsAtMs: number;
   readonly onShow: (event: WindowsEvent) => void;
   readonly onClose: () => void;
 }
 
-/** One event in full: what it says, what it means and what to do, with the way to its neighbours and to the reference. */
+/**
+ * Shows an event's description, meaning and advice, with links to adjacent events and the event reference.
+ */
 export function EventDetails(props: EventDetailsProps): ReactNode {
   const { event, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);

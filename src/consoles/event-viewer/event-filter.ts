@@ -1,6 +1,6 @@
 import type { WindowsEvent, WindowsEventLevel } from '#domain/selectors';
 
-/** Types of events in the order of the filter's boxes. */
+/** The event types, in the order of the filter's check boxes. */
 export const levels = [
   'information',
   'warning',
@@ -8,12 +8,12 @@ export const levels = [
   'successAudit',
 ] as const satisfies readonly WindowsEventLevel[];
 
-/** What the list shows; null or empty = everything. */
+/** The criteria for filtering an event log. A null value matches all events. */
 export interface EventFilter {
   readonly levels: readonly WindowsEventLevel[];
   readonly source: string | null;
   readonly eventId: number | null;
-  /** Ms of the level; both ends belong to it. */
+  /** The inclusive time range, in ms since the level started. */
   readonly from: number | null;
   readonly to: number | null;
 }
@@ -21,39 +21,38 @@ export interface EventFilter {
 /** Shows every event. */
 export const noFilter: EventFilter = { levels, source: null, eventId: null, from: null, to: null };
 
-/** The filter as it is typed. */
+/** The unparsed input of the Filter dialog. */
 export interface FilterForm {
   readonly levels: readonly WindowsEventLevel[];
-  /** Empty = all sources. */
+  /** An empty string matches all sources. */
   readonly source: string;
   readonly eventId: string;
   readonly from: FilterEnd;
   readonly to: FilterEnd;
 }
 
-/** One end of the span: open, or a time on a day of the log. */
+/** The start or end of the time range. The range is open-ended unless `isSet` is true. */
 export interface FilterEnd {
   readonly isSet: boolean;
   /** Days since the start of the level's first day. */
   readonly day: number;
-  /** `09:35:55`; the seconds can be left out. */
+  /** A time such as `09:35:55`. Seconds are optional. */
   readonly time: string;
 }
 
-/** What is wrong with the form. */
+/** A validation error in the filter form. */
 export type FilterProblem = 'eventId' | 'from' | 'to' | 'order' | 'levels';
 
 const DAY_MS = 86_400_000;
 const SECOND_MS = 1000;
 
-/** Whether anything is left out. */
 export function isFiltering(filter: EventFilter): boolean {
   const { source, eventId, from, to } = filter;
   const asksMore = [source, eventId, from, to].some((value) => value !== null);
   return asksMore || filter.levels.length < levels.length;
 }
 
-/** Whether the list shows an event. A time that is typed to the second takes in the whole second. */
+/** Whether an event passes the filter. The end time includes the whole of its last second. */
 export function matches(filter: EventFilter, event: WindowsEvent): boolean {
   return (
     filter.levels.includes(event.level) &&
@@ -64,17 +63,17 @@ export function matches(filter: EventFilter, event: WindowsEvent): boolean {
   );
 }
 
-/** The sources that a log knows, in order of the alphabet. */
+/** Lists the distinct event sources in alphabetical order. */
 export function sourcesOf(events: readonly WindowsEvent[]): readonly string[] {
   return [...new Set(events.map((event) => event.source))].toSorted((a, b) => (a < b ? -1 : 1));
 }
 
-/** The days on which there are events, counted from the level's first day. */
+/** Lists the days that have events, counted from the level's first day. */
 export function daysOf(events: readonly WindowsEvent[], startsAtMs: number): readonly number[] {
   return [...new Set(events.map((event) => dayOf(startsAtMs + event.at)))].toSorted((a, b) => a - b);
 }
 
-/** The form for a filter; ends that are not set propose the first and the last event. */
+/** Converts a filter to form values. Unset bounds default to the times of the first and last events. */
 export function formOf(filter: EventFilter, events: readonly WindowsEvent[], startsAtMs: number): FilterForm {
   const times = events.map((event) => event.at as number);
   const first = times.length === 0 ? 0 : Math.min(...times);
@@ -88,7 +87,7 @@ export function formOf(filter: EventFilter, events: readonly WindowsEvent[], sta
   };
 }
 
-/** What stands against the form, first things first. */
+/** Returns the form's validation errors in field order. */
 export function problemsOf(form: FilterForm, startsAtMs: number): readonly FilterProblem[] {
   const problems: FilterProblem[] = [];
   if (form.levels.length === 0) problems.push('levels');
@@ -100,7 +99,7 @@ export function problemsOf(form: FilterForm, startsAtMs: number): readonly Filte
   return problems;
 }
 
-/** The filter that a form without problems means. */
+/** Converts a valid form to a filter. */
 export function filterOf(form: FilterForm, startsAtMs: number): EventFilter {
   const eventId = form.eventId.trim();
   return {

@@ -6,7 +6,7 @@ import { Button, type ListColumn, type ListSort, ListView, type MenuEntry } from
 export interface EventListProps {
   readonly label: string;
   readonly columns: readonly ListColumn<WindowsEvent>[];
-  /** The lines that are drawn. */
+  /** The events to render. */
   readonly rows: readonly WindowsEvent[];
   readonly sort: ListSort;
   readonly onSort: (sort: ListSort) => void;
@@ -24,12 +24,12 @@ const iconOf = {
   successAudit: 'key',
 } as const;
 
-/** The lines of a log. Drawn again only when something of it changes: a long list is dear. */
+/** The list of events. It is memoized because a long list is expensive to render. */
 export const EventList = memo(function EventList(props: EventListProps): ReactNode {
   return <ListView<WindowsEvent> {...props} icon={(event) => ({ name: iconOf[event.level] })} />;
 });
 
-/** Says over the list that something is left out, and takes it back. */
+/** A banner above the list that indicates an active filter and lets the user clear it. */
 export function FilterStrip({
   shown,
   all,
@@ -48,7 +48,7 @@ export function FilterStrip({
   );
 }
 
-/** Says under the list that there is more of it. */
+/** A banner below the list that lets the user load more events. */
 export function MoreStrip({
   drawn,
   shown,

@@ -9,7 +9,7 @@ export interface EventReferenceProps {
   readonly onClose: () => void;
 }
 
-/** One entry of the reference: every event that belongs to it, what it means and what to do, whatever the names in it were. */
+/** Shows an event reference entry, with the general meaning and advice for each event that it covers. */
 export function EventReference({ id, onClose }: EventReferenceProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   return (
@@ -26,7 +26,7 @@ export function EventReference({ id, onClose }: EventReferenceProps): ReactNode 
     >
       <section
         className="k-reference c-sunken"
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a long entry scrolls, and by keyboard too
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll
         tabIndex={0}
         aria-label={t('viewer.reference.title', { id })}
       >

@@ -2,26 +2,27 @@ import type { World } from '#domain';
 import { byOwnClock, type WindowsEvent, windowsEvents } from '#domain/selectors';
 import type { Direction } from '../shared/find-in.ts';
 
-/** The logs in the order of the tree. */
+/** The event logs, in tree order. */
 export const logs = ['Application', 'Security', 'System'] as const;
 
-/** One of them. */
 export type LogName = (typeof logs)[number];
 
-/** So many lines are drawn at first, and so many more each time somebody asks: a long log stays quick. */
+/** Events are rendered in batches of this size to keep long logs responsive. */
 export const PAGE_LINES = 200;
 
-/** The events of one log of a server, the newest first, as Event Viewer shows them. */
+/** Returns the events in one of a server's logs, newest first. */
 export function eventsOf(world: World, node: string, log: LogName): readonly WindowsEvent[] {
   return logOf(byOwnClock(world, node, windowsEvents(world, node)), log);
 }
 
-/** One log out of all events of a server, the newest first. */
+/** Filters a server's events to one log and orders them newest first. */
 export function logOf(events: readonly WindowsEvent[], log: LogName): readonly WindowsEvent[] {
   return events.filter((event) => event.log === log).toReversed();
 }
 
-/** The neighbour of an event in the list that is shown: `previous` is one line up. Null at the ends. */
+/**
+ * Returns the event above (`previous`) or below (`next`) the given one, or null at either end of the list.
+ */
 export function neighbour(
   events: readonly WindowsEvent[],
   id: string,

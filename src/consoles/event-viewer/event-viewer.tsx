@@ -25,7 +25,9 @@ import { type EventLogState, type LogPlace, useEventLog } from './use-event-log.
 import { type ViewerDialog, viewerKeys, viewerMenus, viewerTools } from './viewer-menus.ts';
 import '../shared/windows-consoles.css';
 
-/** Event Viewer of one server: read only, always up to date. Filter, order and selection last as long as its window. */
+/**
+ * A server's live, read-only Event Viewer. The filter, sort order and selection persist until it is closed.
+ */
 export function EventViewer({ node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { startsAtMs } = world;
@@ -111,7 +113,7 @@ function FindEvent(props: {
   );
 }
 
-/** Selects the next hit and says what it is. */
+/** Selects the next match and returns its label, or null if there is none. */
 function findNext(log: EventLogState, search: Search): string | null {
   const found = findIn(log.shown, log.selected, search, searchText);
   if (found === null) return null;

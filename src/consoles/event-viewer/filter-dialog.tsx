@@ -20,7 +20,7 @@ import {
 
 export interface FilterDialogProps {
   readonly filter: EventFilter;
-  /** The whole log: its sources, its days and its ends are what one can choose from. */
+  /** The unfiltered log, which supplies the available sources, days and default time range. */
   readonly events: readonly WindowsEvent[];
   readonly startsAtMs: number;
   readonly onFilter: (filter: EventFilter) => void;
@@ -30,7 +30,7 @@ export interface FilterDialogProps {
 const DAY_MS = 86_400_000;
 const ALL = 'all';
 
-/** What the list is to show: by type, source, number and time. */
+/** The dialog for filtering events by type, source, event ID and time. */
 export function FilterDialog(props: FilterDialogProps): ReactNode {
   const { events, startsAtMs, onFilter, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
@@ -66,16 +66,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
     >
       <div className="k-stack">
         <TypeBoxes form={form} onChange={change} error={problemText('levels')} />
-        <Select
-          label={t('viewer.filter.source')}
-          labelPlacement="side"
-          options={[
-            { id: ALL, label: t('viewer.filter.allSources') },
-            ...sourcesOf(events).map((source) => ({ id: source, label: source })),
-          ]}
-          value={form.source === '' ? ALL : form.source}
-          onChange={(source) => change({ source: source === ALL ? '' : source })}
-        />
+        <SourceSelect events={events} value={form.source} onChange={(source) => change({ source })} />
         <TextField
           label={t('viewer.filter.eventId')}
           labelPlacement="side"
@@ -101,6 +92,29 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
         />
       </div>
     </Dialog>
+  );
+}
+
+interface SourceSelectProps {
+  readonly events: readonly WindowsEvent[];
+  /** An empty string selects all sources. */
+  readonly value: string;
+  readonly onChange: (source: string) => void;
+}
+
+function SourceSelect({ events, value, onChange }: SourceSelectProps): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  return (
+    <Select
+      label={t('viewer.filter.source')}
+      labelPlacement="side"
+      options={[
+        { id: ALL, label: t('viewer.filter.allSources') },
+        ...sourcesOf(events).map((source) => ({ id: source, label: source })),
+      ]}
+      value={value === '' ? ALL : value}
+      onChange={(source) => onChange(source === ALL ? '' : source)}
+    />
   );
 }
 

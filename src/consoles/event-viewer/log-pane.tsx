@@ -17,7 +17,7 @@ export interface LogPaneProps {
   readonly onOpen: (id: string) => void;
 }
 
-/** The right half: the logs there are, or the lines of one of them. */
+/** The details pane, which shows either the list of logs or the selected log's events. */
 export function LogPane({ node, log, columns, deeds, onOpen }: LogPaneProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { open } = deeds;

@@ -6,10 +6,9 @@ import { type ListColumn, type ListSort, sortRows } from '#ui';
 import { type EventFilter, isFiltering, matches, noFilter } from './event-filter.ts';
 import { type LogName, logOf, PAGE_LINES } from './event-rows.ts';
 
-/** What is selected in the tree. */
 export type LogPlace = 'root' | LogName;
 
-/** Everything that the window remembers while it lives, and the list that follows from it. */
+/** Event Viewer's view settings and the event lists derived from them. */
 export interface EventLogState {
   readonly place: LogPlace;
   readonly go: (place: LogPlace) => void;
@@ -18,21 +17,20 @@ export interface EventLogState {
   readonly sort: ListSort;
   readonly setSort: (sort: ListSort) => void;
   readonly selected: string | null;
-  /** Selects a line, and draws as many lines as it takes to show it. */
+  /** Selects an event and renders enough rows to include it. */
   readonly select: (id: string | null) => void;
-  /** All events of the log that is shown. */
+  /** All events in the selected log. */
   readonly all: readonly WindowsEvent[];
-  /** Those that pass the filter, in the order of the list. */
+  /** The events that match the filter, in display order. */
   readonly shown: readonly WindowsEvent[];
-  /** As many of them as are drawn. */
+  /** The leading part of `shown` that is rendered. */
   readonly drawn: readonly WindowsEvent[];
   readonly drawMore: () => void;
   readonly countOf: (log: LogName) => number;
 }
 
-/** The newest first, as the console opens. */
+/** The default sort order. */
 export const NEWEST_FIRST: ListSort = { column: 'date', direction: 'descending' };
-/** The story from its beginning. */
 export const OLDEST_FIRST: ListSort = { column: 'date', direction: 'ascending' };
 
 const noFilters: Readonly<Record<LogName, EventFilter>> = {
@@ -46,7 +44,7 @@ const nothingSelected: Readonly<Record<LogName, string | null>> = {
   System: null,
 };
 
-/** Each log keeps its own filter and selection; the order of sorting is that of the window. */
+/** Manages Event Viewer's state. Each log has its own filter and selection, but all share one sort order. */
 export function useEventLog(
   world: World,
   node: string,
@@ -57,7 +55,7 @@ export function useEventLog(
   const [chosen, setChosen] = useState(nothingSelected);
   const [sort, setSort] = useState<ListSort>(NEWEST_FIRST);
   const [lines, setLines] = useState(PAGE_LINES);
-  // The log depends on nothing else of the world: a world in which only states changed leaves it as it is.
+  // The log depends only on events and adapters, so other changes do not require recomputing it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   const events = useMemo(
     () => byOwnClock(world, node, windowsEvents(world, node)),

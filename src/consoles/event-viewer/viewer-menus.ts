@@ -6,20 +6,19 @@ import { isFiltering, noFilter } from './event-filter.ts';
 import { neighbour } from './event-rows.ts';
 import { type EventLogState, NEWEST_FIRST, OLDEST_FIRST } from './use-event-log.ts';
 
-/** A dialog of the console. */
 export type ViewerDialog = 'filter' | 'find' | 'details';
 
-/** What menus, tools and keys can do. */
+/** The state and actions available to menu items, toolbar buttons and keyboard shortcuts. */
 export interface ViewerDeeds {
   readonly log: EventLogState;
   readonly close: () => void;
   readonly refresh: () => void;
   readonly open: (dialog: ViewerDialog) => void;
-  /** Goes on with the last search, or asks for one. */
+  /** Repeats the last search, or opens the Find dialog if there has been none. */
   readonly findAgain: (direction: Direction) => void;
 }
 
-/** The item that opens an event. */
+/** Builds the Properties menu item, which opens the selected event. */
 export function propertiesItem(t: WindowsText, canOpen: boolean, onAction: () => void): MenuEntry {
   return {
     id: 'properties',
@@ -31,7 +30,7 @@ export function propertiesItem(t: WindowsText, canOpen: boolean, onAction: () =>
   };
 }
 
-/** Action and View. */
+/** Builds the Action and View menus. */
 export function viewerMenus(t: WindowsText, deeds: ViewerDeeds): readonly MenuItem[] {
   const { log, open, close, refresh } = deeds;
   const [action, view] = accessKeys([t('common.action'), t('common.view')]);
@@ -57,7 +56,7 @@ export function viewerMenus(t: WindowsText, deeds: ViewerDeeds): readonly MenuIt
   ];
 }
 
-/** The View menu's most used items, as pictures. */
+/** Builds toolbar buttons for the most common commands. */
 export function viewerTools(t: WindowsText, deeds: ViewerDeeds): readonly ToolBarItem[] {
   const { log, open } = deeds;
   const reason = inLog(t, log);
@@ -101,7 +100,7 @@ export function viewerTools(t: WindowsText, deeds: ViewerDeeds): readonly ToolBa
   ];
 }
 
-/** Keys that work anywhere in the window. */
+/** Returns the keyboard shortcuts that apply to the whole window. */
 export function viewerKeys(deeds: ViewerDeeds): WindowKeys {
   const { log, open, findAgain } = deeds;
   if (log.place === 'root') return [];
@@ -161,7 +160,7 @@ function viewItems(t: WindowsText, deeds: ViewerDeeds): readonly MenuEntry[] {
   ];
 }
 
-/** Why what needs a log is off. */
+/** Returns the reason to disable a command if no log is selected. */
 function inLog(t: WindowsText, log: EventLogState): string | undefined {
   return log.place === 'root' ? t('viewer.menu.selectLog') : undefined;
 }

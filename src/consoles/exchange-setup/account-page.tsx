@@ -16,7 +16,7 @@ export interface AccountPageProps {
   readonly onChange: (patch: Partial<SetupForm>) => void;
 }
 
-/** Setup as it opens on a server: it proposes whoever is logged on there. */
+/** Returns Setup's initial state, with the logged-on user proposed as the Exchange administrator. */
 export function setupAt(world: World, node: string): WizardState<SetupForm, SetupPage> {
   const computer = nodeNamed(world, node);
   const user = computer === undefined ? null : loggedOnUser(computer);
@@ -27,13 +27,15 @@ export function setupAt(world: World, node: string): WizardState<SetupForm, Setu
   };
 }
 
-/** Who ForestPrep makes Exchange Full Administrator; null when it makes nobody (E-35). */
+/**
+ * Returns the account that ForestPrep will make Exchange Full Administrator, or null if there is none (E-35).
+ */
 export function firstAdministrator(world: World, form: SetupForm): string | null {
   if (!asksForAccount(form) || world.directory.forestPrepared) return null;
   return shownPrincipal(world, typedPrincipal(world, form.administrator));
 }
 
-/** Microsoft Exchange Server Administrator Account: whom ForestPrep gives the first role (E-35). */
+/** The page for choosing the account that ForestPrep makes the first Exchange Full Administrator (E-35). */
 export function AccountPage({ world, form, onChange }: AccountPageProps): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   return (

@@ -8,7 +8,7 @@ import type { SetupAction } from './setup-form.ts';
 
 const taskStatus = { ok: 'ok', warning: 'warning', error: 'error', notChecked: 'waiting' } as const;
 
-/** The prerequisites with what came of each; lives with the world, so that it turns green when the cause is gone. */
+/** Shows the prerequisite check results. The list updates as soon as a problem is fixed. */
 export function CheckPage({ verdict, action }: { verdict: Verdict; action: SetupAction }): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   const tasks = prerequisiteResults(verdict, prerequisitesOf(action)).map(
@@ -28,7 +28,7 @@ export function CheckPage({ verdict, action }: { verdict: Verdict; action: Setup
     </div>
   );
 
-  /** The icon tells the result; what was not looked at has none and says so. */
+  /** Skipped checks have no icon, so their label states that they were not run. */
   function labelOf({ id, status }: PrerequisiteResult): string {
     const name = t(`setup.check.${id}`);
     return status === 'notChecked' ? `${name} (${t('setup.notChecked')})` : name;
@@ -36,7 +36,7 @@ export function CheckPage({ verdict, action }: { verdict: Verdict; action: Setup
 
   function detailOf({ id, status, reason, params }: PrerequisiteResult): { readonly detail?: string } {
     if (reason === null) return {};
-    // A warning asks for nothing.
+    // A warning needs no remedy.
     if (status === 'warning') return { detail: textOfReason({ reason, params }) };
     const remedy = t('setup.remedyLabel', { remedy: t(`setup.remedy.${id}`) });
     return { detail: `${textOfReason({ reason, params })} ${remedy}` };

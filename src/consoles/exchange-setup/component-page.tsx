@@ -18,18 +18,18 @@ import {
 export interface ComponentPageProps {
   readonly form: SetupForm;
   readonly onChange: (form: SetupForm) => void;
-  /** Why the page cannot be left; what is wrong with the folder stands beside it. */
+  /** The page's validation error, if any. A path error is shown next to the path field. */
   readonly refusal: Reason | null;
   readonly computer: ComputerNode | undefined;
 }
 
-/** What happens to one component. */
+/** Returns the action that Setup will take for a component. */
 function componentAction(form: SetupForm, component: ExchangeComponent): 'install' | 'remove' | 'none' {
   if (form.action === 'remove') return 'remove';
   return isInstalling(form) && form.chosen.includes(component) ? 'install' : 'none';
 }
 
-/** Component Selection: an action for each row, and the folder (E-3). */
+/** The Component Selection page, which sets each component's action and the installation path (E-3). */
 export function ComponentPage({ form, onChange, refusal, computer }: ComponentPageProps): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   const isAboutPath = refusal?.reason === 'exchange.pathNotLocal';

@@ -22,7 +22,7 @@ import {
 import { type SetupPage, setupPages, setupWizard, shownPage } from './setup-wizard-model.ts';
 import '../shared/windows-consoles.css';
 
-/** Exchange Setup on one server, from its CD (E-33 to E-39). Closing the window does not stop a run. */
+/** The Exchange Setup wizard (E-33 to E-39). Closing the window does not stop an installation. */
 export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   const commands = useCommands(session);
@@ -97,7 +97,6 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
 type Translate = ReturnType<typeof useTranslation<'consoles-exchange'>>['t'];
 type SetupMachine = WizardMachine<SetupForm, SetupPage>;
 
-/** What stands on each page. */
 function contentsOf(props: {
   readonly world: World;
   readonly node: string;
@@ -127,7 +126,7 @@ function contentsOf(props: {
   };
 }
 
-/** Title and kind of a page, and what can be pressed on it. */
+/** Returns a page's title and kind, and whether Back and Cancel are enabled. */
 function frameOf(id: SetupPage, isFailed: boolean, t: Translate) {
   const isOver = id === 'progress' || id === 'completion';
   return {
@@ -140,7 +139,7 @@ function frameOf(id: SetupPage, isFailed: boolean, t: Translate) {
   } as const;
 }
 
-/** Why a page cannot be left. */
+/** Returns whether Next is enabled on a page and, if not, why. */
 function gateOf(id: SetupPage, fields: SetupForm, gate: SetupMachine['gate'], t: Translate) {
   const own = { licence: fields.agreed ? undefined : t('setup.mustAgree'), progress: t('setup.working') };
   if (id === 'completion') return { canNext: true };

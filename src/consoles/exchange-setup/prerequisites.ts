@@ -1,7 +1,7 @@
 import type { ReasonCode, ReasonParams, Verdict } from '#domain';
 import type { SetupAction } from './setup-form.ts';
 
-/** What Setup looks at before it copies anything, in the order of its list (E-33 to E-39). */
+/** The checks that Setup runs before it copies files, in display order (E-33 to E-39). */
 export const prerequisites = [
   { id: 'computer', codes: ['node.unknown', 'node.notRunning', 'node.notInDomain', 'job.running'] },
   { id: 'edition', codes: ['node.editionCannotCluster'] },
@@ -39,10 +39,9 @@ export const prerequisites = [
   },
 ] as const satisfies readonly { id: string; codes: readonly ReasonCode[] }[];
 
-/** One of the points of the list. */
 export type PrerequisiteId = (typeof prerequisites)[number]['id'];
 
-/** How a point came out. Setup stops at the first obstacle, so that the others then stay unjudged. */
+/** The result of one check. Setup stops at the first error and marks the other checks `notChecked`. */
 export interface PrerequisiteResult {
   readonly id: PrerequisiteId | 'other';
   readonly status: 'ok' | 'warning' | 'error' | 'notChecked';
@@ -50,7 +49,7 @@ export interface PrerequisiteResult {
   readonly params: ReasonParams;
 }
 
-/** Points that an action of Setup looks at; ForestPrep and DomainPrep touch the directory alone (E-39b). */
+/** Lists the checks for a Setup action. ForestPrep and DomainPrep affect only Active Directory (E-39b). */
 export function prerequisitesOf(action: SetupAction): readonly PrerequisiteId[] {
   if (action === 'forestPrep') return ['computer', 'directory', 'permissions', 'oneAtATime'];
   if (action === 'domainPrep') return ['computer', 'directory', 'permissions', 'preparation', 'oneAtATime'];
@@ -58,7 +57,7 @@ export function prerequisitesOf(action: SetupAction): readonly PrerequisiteId[] 
   return prerequisites.map(({ id }) => id);
 }
 
-/** The list as it stands, read from the query of the very command that Setup will give. */
+/** Derives the check results from the engine's verdict on the command that Setup will submit. */
 export function prerequisiteResults(
   verdict: Verdict,
   shown: readonly PrerequisiteId[] = prerequisites.map(({ id }) => id),
@@ -81,7 +80,7 @@ export function prerequisiteResults(
   return inOrder([error, ...open]);
 }
 
-/** The point of the list that a reason belongs to. */
+/** Maps a reason code to its prerequisite check. */
 export function prerequisiteOf(reason: ReasonCode): PrerequisiteId | 'other' {
   return prerequisites.find(({ codes }) => (codes as readonly ReasonCode[]).includes(reason))?.id ?? 'other';
 }

@@ -4,7 +4,7 @@ import type { Job } from '#domain';
 import { formatDuration } from '#i18n';
 import { RunProgressPage } from '../shared/run-progress-page.tsx';
 
-/** How far the run of Setup is. */
+/** Shows the progress of Exchange Setup. */
 export function ProgressPage({ node, job, now }: { node: string; job: Job; now: number }): ReactNode {
   const { t } = useTranslation(['consoles-exchange', 'consoles-cluadmin']);
   return (

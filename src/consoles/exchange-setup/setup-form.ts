@@ -3,22 +3,22 @@ import type { CommandOf, ComputerNode, ExchangeComponent, Job, World } from '#do
 import { builtServers } from '#domain/selectors';
 import { translate } from '#i18n';
 
-/** Both components that the trainer's Setup offers, in the order of its list. */
+/** The two components that the simulated Setup offers, in display order. */
 export const setupComponents: readonly ExchangeComponent[] = ['messaging', 'systemManagement'];
 
-/** The folder that Setup proposes: on the local disk, the same on every node (E-3). */
+/** The default path is on the local disk and is the same on every node (E-3). */
 export const defaultInstallPath = 'C:\\Program Files\\Exchsrvr';
 
-/** Action column of the first row, "Microsoft Exchange". */
+/** The action selected for the top-level "Microsoft Exchange" row. */
 export type SetupAction = 'typical' | 'custom' | 'remove' | 'forestPrep' | 'domainPrep';
 
-/** All that make sense on a computer, in the order of the list: what is not there cannot be removed (E-71). */
+/** Lists the available actions in display order. Remove is offered only if Exchange is installed (E-71). */
 export function setupActions(computer: ComputerNode | undefined): readonly SetupAction[] {
   const isThere = computer !== undefined && computer.exchange !== null;
   return ['typical', 'custom', ...(isThere ? (['remove'] as const) : []), 'forestPrep', 'domainPrep'];
 }
 
-/** The text of an action: over Exchange 2000 the typical installation is its upgrade (E-77). */
+/** Returns an action's label key. On an Exchange 2000 server, Typical is labeled Upgrade (E-77). */
 export function actionLabel(
   action: SetupAction,
   computer: ComputerNode | undefined,
@@ -26,12 +26,17 @@ export function actionLabel(
   return action === 'typical' && computer?.exchange?.version === '2000' ? 'upgrade' : action;
 }
 
-/** The text of what happens to a component that is chosen: over Exchange 2000 it is upgraded (E-77). */
+/**
+ * Returns the action label key for a selected component: Upgrade on Exchange 2000, otherwise Install (E-77).
+ */
 export function chosenLabel(computer: ComputerNode | undefined): 'install' | 'upgrade' {
   return computer?.exchange?.version === '2000' ? 'upgrade' : 'install';
 }
 
-/** What is left to do on a cluster when the program files are there: make its virtual servers, upgrade them (E-77), or nothing. */
+/**
+ * Returns the message key for the next step after Setup: create virtual servers, upgrade them (E-77) or do
+ * nothing.
+ */
 export function afterSetup(world: World): 'completionNext' | 'completionUpgrade' | 'completionCarries' {
   const servers = builtServers(world);
   if (servers.length === 0) return 'completionNext';
@@ -43,18 +48,19 @@ export function isInstalling({ action }: SetupForm): boolean {
   return action === 'typical' || action === 'custom';
 }
 
-/** What Setup holds before it starts to work. */
+/** The input fields of Exchange Setup. */
 export interface SetupForm {
   readonly agreed: boolean;
   readonly action: SetupAction;
-  /** Components whose action is Install; with Typical both. */
+  /** The components to install. Typical selects both. */
   readonly chosen: readonly ExchangeComponent[];
   readonly path: string;
-  /** ForestPrep: the first Exchange Full Administrator; empty = whoever runs Setup (E-35). */
+  /**
+   * The first Exchange Full Administrator for ForestPrep. If empty, the user running Setup is used (E-35).
+   */
   readonly administrator: string;
 }
 
-/** Setup as it opens. */
 export const emptySetupForm: SetupForm = {
   agreed: false,
   action: 'typical',
@@ -63,7 +69,7 @@ export const emptySetupForm: SetupForm = {
   administrator: '',
 };
 
-/** Sets the action of the first row; Typical brings both components back. */
+/** Sets the top-level action. Typical reselects both components. */
 export function setAction(form: SetupForm, action: SetupAction): SetupForm {
   return { ...form, action, chosen: action === 'typical' ? setupComponents : form.chosen };
 }
@@ -76,12 +82,10 @@ export function setComponent(form: SetupForm, component: ExchangeComponent, inst
   return { ...form, chosen };
 }
 
-/** What Setup can end in. */
 export type SetupCommand = CommandOf<
   'installExchange' | 'removeExchange' | 'prepareForest' | 'prepareDomain'
 >;
 
-/** The kinds of work that Setup does. */
 export const setupKinds: readonly Job['jobKind'][] = [
   'installExchange',
   'removeExchange',
@@ -89,7 +93,7 @@ export const setupKinds: readonly Job['jobKind'][] = [
   'prepareDomain',
 ];
 
-/** The one command that Setup ends in, by the action of the first row. */
+/** Builds the command for the selected top-level action. */
 export function setupCommand(form: SetupForm, node: string): SetupCommand {
   const administrator = keptName(form.administrator.trim(), translate);
   if (form.action === 'forestPrep')

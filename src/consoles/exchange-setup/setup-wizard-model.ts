@@ -2,7 +2,7 @@ import type { ReasonCode } from '#domain';
 import { required, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
 import { emptySetupForm, type SetupForm, setupCommand } from './setup-form.ts';
 
-/** Pages of Exchange Setup in order. */
+/** Exchange Setup's pages, in order. */
 export const setupPages = [
   'welcome',
   'licence',
@@ -14,7 +14,6 @@ export const setupPages = [
   'completion',
 ] as const;
 
-/** One of them. */
 export type SetupPage = (typeof setupPages)[number];
 
 const componentCodes: readonly ReasonCode[] = [
@@ -23,10 +22,10 @@ const componentCodes: readonly ReasonCode[] = [
   'exchange.alreadyInstalled',
 ];
 
-/** Only ForestPrep asks who is to administer Exchange first (E-35). */
+/** Only ForestPrep prompts for the first Exchange administrator (E-35). */
 export const asksForAccount = ({ action }: SetupForm): boolean => action === 'forestPrep';
 
-/** Which page may go on when; Setup ends in the command of its action. */
+/** Defines the Exchange Setup wizard for a server. */
 export function setupWizard(node: string): WizardSpec<SetupForm, SetupPage> {
   return {
     pagesOf: (form) => (asksForAccount(form) ? setupPages : setupPages.filter((page) => page !== 'account')),
@@ -39,10 +38,9 @@ export function setupWizard(node: string): WizardSpec<SetupForm, SetupPage> {
   };
 }
 
-/** Setup as it opens. */
 export const newSetup: WizardState<SetupForm, SetupPage> = { page: 'welcome', fields: emptySetupForm };
 
-/** The page that shows: a run that goes on wins over everything, and when it ends its page gives way to the last one. */
+/** Returns the page to display. A running job forces the progress page, followed by the completion page. */
 export function shownPage(page: SetupPage, isRunning: boolean): SetupPage {
   if (isRunning) return 'progress';
   return page === 'progress' ? 'completion' : page;

@@ -16,7 +16,10 @@ export interface AccessPageProps {
   readonly children: ReactNode;
 }
 
-/** Properties of the HTTP virtual server ▸ Access: whether browsers must come by SSL, and which node has a certificate for it (E-75). */
+/**
+ * The HTTP virtual server's Access tab, which sets whether SSL is required and shows which nodes have a
+ * certificate (E-75).
+ */
 export function AccessPage(props: AccessPageProps): ReactNode {
   const { evs, world, node, commands, requiresSsl, onChange, children } = props;
   const { t } = useTranslation('consoles-esm');
@@ -67,7 +70,7 @@ export function AccessPage(props: AccessPageProps): ReactNode {
   );
 }
 
-/** The nodes on which the server may run, each with whether its web site lacks a certificate. */
+/** Lists the server's possible owners and whether each is missing a Web site certificate. */
 function nodeLines(world: World, evs: ExchangeVirtualServer) {
   const group = world.entities.group[evs.group];
   const owners = group === undefined ? [] : possibleOwnersOf(world, group);

@@ -6,10 +6,10 @@ import { warningTexts } from '../shared/reason-text.ts';
 import type { ManagerDialogProps } from './manager-dialog-props.ts';
 import { deleteGroupCommand, storeFieldsOf } from './manager-menu.ts';
 
-/** Questions that stand between an item of the menu and its command. */
+/** The menu actions that need confirmation. */
 export type Question = 'mountNow' | 'dismount' | 'delete' | 'deleteGroup';
 
-/** Whether a store is to be mounted now, dismounted or deleted, or a storage group deleted, after all. What is left behind is said before. */
+/** Confirms mounting, dismounting or deleting a store, or deleting a storage group. Warnings appear first. */
 export function AskBox({
   question,
   dialog: { place },

@@ -16,7 +16,10 @@ import { OrganizationSheet } from './organization-sheet.tsx';
 import { idOf, type Place, placeOf, placeWithId } from './places.ts';
 import '../shared/windows-consoles.css';
 
-/** Exchange System Manager: the organization as the directory has it, on servers that have the management tools (E-5). */
+/**
+ * Exchange System Manager, which shows the organization stored in Active Directory. It is available on
+ * servers that have the management tools (E-5).
+ */
 export function ExchangeSystemManager(props: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const { world, node } = props;
@@ -34,37 +37,19 @@ export function ExchangeSystemManager(props: ConsoleProps): ReactNode {
 function Organization({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const commands = useCommands(session);
-  const [place, setPlace] = useState<Place>(placeOf('servers'));
-  const [showsAdminGroups, setShowsAdminGroups] = useState(false);
-  const [expanded, setExpanded] = useState<readonly string[] | null>(null);
-  const [selected, setSelected] = useState<string | null>(null);
+  const { place, showsAdminGroups, expanded, selected, setExpanded, setSelected, navigate, showAdminGroups } =
+    useNavigation();
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
   const close = () => setDialog(null);
   const texts = textsOf(t);
   const tree = managerTree(world, showsAdminGroups, texts);
   const rows = managerRows(world, place, tree, texts, t('binding.all'));
   const menuOf = (at: Place) => managerMenu({ place: at, world, node, commands, t, open: setDialog });
-  const go = (id: string) => {
-    setPlace(placeWithId(id));
-    setSelected(null);
-  };
-  const showAdminGroups = (isShown: boolean) => {
-    setShowsAdminGroups(isShown);
-    setExpanded(null);
-    go(idOf(placeOf('root')));
-  };
   const about = selected === null ? place : placeWithId(selected);
   const count = place.kind === 'mailboxes' ? '' : t('objects', { count: rows.length });
   return (
     <ConsoleFrame
-      menuBar={
-        <ActionMenuBar
-          id="action"
-          label={t('menu.action')}
-          exitLabel={t('menu.exit')}
-          entries={menuOf(about)}
-        />
-      }
+      menuBar={<ManagerMenuBar entries={menuOf(about)} />}
       statusBar={<StatusBar parts={[count]} />}
     >
       <SplitPane
@@ -78,7 +63,7 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
             expandedIds={expanded ?? openAtFirst(tree)}
             onExpandedChange={setExpanded}
             selectedId={idOf(place)}
-            onSelect={go}
+            onSelect={navigate}
             contextMenu={(id) => menuOf(placeWithId(id))}
           />
         }
@@ -91,7 +76,7 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
             menuOf={menuOf}
             open={setDialog}
             onSelect={setSelected}
-            onOpen={go}
+            onOpen={navigate}
           />
         }
       />
@@ -110,6 +95,29 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
       )}
     </ConsoleFrame>
   );
+}
+
+/** Tracks the selection in both panes and the layout of the tree. */
+function useNavigation() {
+  const [place, setPlace] = useState<Place>(placeOf('servers'));
+  const [showsAdminGroups, setShowsAdminGroups] = useState(false);
+  const [expanded, setExpanded] = useState<readonly string[] | null>(null);
+  const [selected, setSelected] = useState<string | null>(null);
+  const navigate = (id: string) => {
+    setPlace(placeWithId(id));
+    setSelected(null);
+  };
+  const showAdminGroups = (isShown: boolean) => {
+    setShowsAdminGroups(isShown);
+    setExpanded(null);
+    navigate(idOf(placeOf('root')));
+  };
+  return { place, showsAdminGroups, expanded, selected, setExpanded, setSelected, navigate, showAdminGroups };
+}
+
+function ManagerMenuBar({ entries }: { entries: readonly MenuEntry[] }): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  return <ActionMenuBar id="action" label={t('menu.action')} exitLabel={t('menu.exit')} entries={entries} />;
 }
 
 interface PlacePaneProps {
@@ -147,7 +155,7 @@ type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
 function columnsOf(place: Place, t: Translate) {
   const detail = detailColumn(place);
   const isCount = detail === 'mailboxes';
-  // What does not run is more than a word.
+  // Leave room for the list of stopped services.
   const [nameWidth, stateWidth] = detail === 'stopped' ? [90, 90] : [190, 120];
   return [
     { id: 'name', label: t('column.name'), text: (row: ManagerRow) => row.name, width: nameWidth },

@@ -11,7 +11,7 @@ import { WarningNotes } from './warning-notes.tsx';
 
 export interface GroupSheetProps {
   readonly evs: ExchangeVirtualServer;
-  /** Null for one that is to be made. */
+  /** Null when creating a storage group. */
   readonly group: StorageGroup | null;
   readonly world: World;
   readonly node: string;
@@ -19,7 +19,7 @@ export interface GroupSheetProps {
   readonly onClose: () => void;
 }
 
-/** New Storage Group, or the properties of one: name, place of the logs, place of the system files (L-5, E-4, A-37). */
+/** Creates or edits a storage group, including its transaction log and system paths (L-5, E-4, A-37). */
 export function GroupSheet({ evs, group, world, node, commands, onClose }: GroupSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const [fields, setFields] = useState<GroupFields>(
@@ -130,13 +130,13 @@ const toGroup = (
   systemPath: command.systemPath,
 });
 
-/** Log files of the first storage group are called E00…, of the second E01…. */
+/** Returns the log file prefix: E00 for the first storage group, E01 for the second, and so on. */
 function prefixOf(evs: ExchangeVirtualServer, group: StorageGroup | null): string {
   const place = group === null ? -1 : evs.storageGroups.indexOf(group);
   return `E0${place < 0 ? evs.storageGroups.length : place}`;
 }
 
-/** The drives on which data of a server may lie, for a note. */
+/** Formats the drive letters on which a virtual server can store data. */
 export function lettersOf(world: World, evs: ExchangeVirtualServer): string {
   return dataLettersOf(world, evs)
     .map((letter) => `${letter}:`)

@@ -13,7 +13,7 @@ export interface MailboxesPageProps {
   readonly open: (dialog: OpenDialog) => void;
 }
 
-/** The mailboxes of a store: how many, and how far the last move out of it has come. */
+/** Shows a store's mailbox count and the progress of its latest outgoing move. */
 export function MailboxesPage({ world, place, open }: MailboxesPageProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const evs = evsNamed(world, place.server);
@@ -42,7 +42,7 @@ export function MailboxesPage({ world, place, open }: MailboxesPageProps): React
   );
 }
 
-/** The postmaster's mailbox is shown in the first mailbox store of its server. */
+/** Whether this is the server's first mailbox store, which is where the postmaster mailbox appears. */
 function isFirstStore(evs: ExchangeVirtualServer, { storageGroup, store }: Place): boolean {
   const first = storesOf(evs).find((placed) => placed.store.storeKind === 'mailbox');
   return first?.group.name === storageGroup && first.store.name === store;
@@ -50,7 +50,7 @@ function isFirstStore(evs: ExchangeVirtualServer, { storageGroup, store }: Place
 
 type MailboxMove = JobOf<'moveMailboxes'>;
 
-/** The newest move out of a store, finished or not. */
+/** Returns the latest mailbox move from a store, whether or not it has finished. */
 export function lastMove(world: World, { server, storageGroup, store }: Place): MailboxMove | undefined {
   return jobsOf(world, 'moveMailboxes').findLast(
     ({ payload }) =>
@@ -58,7 +58,7 @@ export function lastMove(world: World, { server, storageGroup, store }: Place): 
   );
 }
 
-/** A move that left mailboxes behind is over, but not done. */
+/** Returns the status message key. A finished move that skipped mailboxes is reported as partial. */
 function stateKey({ state, payload }: MailboxMove) {
   if (state === 'running' && !payload.onTheWay) return 'mailboxes.state.waiting';
   const isDone = payload.moved === payload.mailboxes;

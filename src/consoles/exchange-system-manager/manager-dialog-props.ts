@@ -2,7 +2,7 @@ import type { World } from '#domain';
 import type { Commands } from '../shared/use-commands.tsx';
 import type { OpenDialog } from './manager-menu.ts';
 
-/** What every dialog over System Manager gets. */
+/** Props shared by all System Manager dialogs. */
 export interface ManagerDialogProps {
   readonly dialog: OpenDialog;
   readonly world: World;

@@ -11,7 +11,7 @@ import { StoreSheet } from './store-sheet.tsx';
 
 const questions = ['mountNow', 'dismount', 'delete'] as const;
 
-/** The dialog that is open over the console; nothing when what it was about has gone. */
+/** Renders the open dialog, or nothing if its target no longer exists. */
 export function ManagerDialog(props: ManagerDialogProps): ReactNode {
   const { dialog, world, node, commands, open, onClose } = props;
   const { kind, place } = dialog;

@@ -17,7 +17,7 @@ import type { Texts } from './manager-texts.ts';
 import { iconOf, serverMark } from './manager-tree.ts';
 import { idOf, type Place, placeOf, placeWithId } from './places.ts';
 
-/** One line of the list at the right. Its id is that of the place that it opens. */
+/** A row in the details pane. Its ID is that of the tree location that it opens. */
 export interface ManagerRow {
   readonly id: string;
   readonly name: string;
@@ -27,10 +27,9 @@ export interface ManagerRow {
   readonly mark: TreeNode['state'];
 }
 
-/** What the third column is about at a place. */
+/** The content of the list's third column. */
 export type DetailColumn = 'none' | 'mailboxes' | 'address' | 'path' | 'server' | 'stopped';
 
-/** The third column at a place. */
 export function detailColumn({ kind }: Place): DetailColumn {
   if (kind === 'servers' || kind === 'storageGroup') return 'mailboxes';
   if (kind === 'protocolFolder') return 'address';
@@ -39,7 +38,7 @@ export function detailColumn({ kind }: Place): DetailColumn {
   return kind === 'status' ? 'stopped' : 'none';
 }
 
-/** What the list shows of a place; the children of its node in the tree, with what is to be said of them. */
+/** Builds the list rows for the children of a tree location. */
 export function managerRows(
   world: World,
   place: Place,
@@ -75,13 +74,15 @@ function bareRow(place: Place, texts: Texts): ManagerRow {
   };
 }
 
-/** Master or member: what the list of a routing group's members says (E-68). */
+/** Builds a row that identifies a routing group member as master or member (E-68). */
 function memberRow(world: World, place: Place, texts: Texts): ManagerRow {
   const isMaster = roleHolder(world, 'routingGroupMaster', place.routingGroup)?.name === place.server;
   return { ...bareRow(place, texts), state: texts.member(isMaster ? 'master' : 'member') };
 }
 
-/** The server that does the work of a place. */
+/**
+ * Returns the name of the server that hosts the Recipient Update Service or acts as a connector's bridgehead.
+ */
 function holderOf(world: World, { kind, routingGroup }: Place): string {
   if (kind === 'recipientUpdate') return roleHolder(world, 'recipientUpdate')?.name ?? '';
   return kind === 'connector' ? (roleHolder(world, 'bridgehead', routingGroup)?.name ?? '') : '';

@@ -7,7 +7,7 @@ import type { Commands } from '../shared/use-commands.tsx';
 import type { Place } from './places.ts';
 import { newGroupCommand, newPublicStoreCommand, newStoreCommand } from './store-forms.ts';
 
-/** Which dialog is open, and what it is about. */
+/** Identifies the open dialog and the tree location that it applies to. */
 export interface OpenDialog {
   readonly kind:
     | 'organization'
@@ -30,7 +30,6 @@ export interface OpenDialog {
   readonly place: Place;
 }
 
-/** What the menu of a place is made of. */
 export interface MenuNeeds {
   readonly place: Place;
   readonly world: World;
@@ -40,7 +39,7 @@ export interface MenuNeeds {
   readonly open: (dialog: OpenDialog) => void;
 }
 
-/** The menu of a place. What greys an item is the command's own answer. */
+/** Builds the menu for a tree location. Commands that the engine would reject are disabled. */
 export function managerMenu(needs: MenuNeeds): readonly MenuEntry[] {
   return menus[needs.place.kind]?.(needs) ?? [];
 }
@@ -57,12 +56,11 @@ const menus: Partial<Record<Place['kind'], (needs: MenuNeeds) => readonly MenuEn
   member: memberMenu,
 };
 
-/** A store as commands name it. */
+/** Returns the command fields that identify a store. */
 export function storeFieldsOf({ server, storageGroup, store }: Place, node: string): StoreFields {
   return { node, server, storageGroup, store };
 }
 
-/** Delete of a storage group. */
 export function deleteGroupCommand(
   { server, storageGroup }: Place,
   node: string,
@@ -70,7 +68,10 @@ export function deleteGroupCommand(
   return { type: 'deleteStorageGroup', node, server, storageGroup };
 }
 
-/** The item that a limit greys (L-5, L-7); what is wrong with names and paths is said in the dialog. */
+/**
+ * The rejections that disable a New menu item (L-5, L-7). Name and path errors are shown in the dialog
+ * instead.
+ */
 const limits: readonly string[] = [
   'storageGroup.tooMany',
   'store.tooManyInGroup',

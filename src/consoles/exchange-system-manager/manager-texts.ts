@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { MailProtocol, ServerStatus, StoreProblem, WatchedService } from '#domain';
 import type { Place } from './places.ts';
 
-/** The words that tree, list and dialogs share. */
+/** Label formatters shared by the tree, the list and the dialogs. */
 export interface Texts {
   readonly place: (place: Place) => string;
   readonly serverState: (state: ServerStatus['state']) => string;
@@ -14,7 +14,6 @@ export interface Texts {
 
 type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
 
-/** The words of the console in the language in use. */
 export function textsOf(t: Translate): Texts {
   const named: Partial<Record<Place['kind'], (place: Place) => string>> = {
     adminGroup: ({ adminGroup }) => adminGroup,
@@ -50,7 +49,7 @@ type FixedPlace = Exclude<
   | 'connector'
 >;
 
-/** {@link textsOf} for a component. */
+/** Returns the label formatters for the current language. */
 export function useTexts(): Texts {
   const { t } = useTranslation('consoles-esm');
   return textsOf(t);

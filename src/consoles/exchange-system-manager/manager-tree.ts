@@ -40,19 +40,21 @@ const icons: Readonly<Record<PlaceKind, NonNullable<TreeNode['icon']>>> = {
   status: 'events',
 };
 
-/** The picture of a place. */
 export function iconOf(kind: PlaceKind): NonNullable<TreeNode['icon']> {
   return icons[kind];
 }
 
-/** The mark on the picture of a server. */
+/** Returns the status badge for a server's icon, or undefined if the server is available. */
 export function serverMark(world: World, evs: ExchangeVirtualServer): IconState | undefined {
   const { state } = serverStatus(world, evs);
   if (state === 'available') return undefined;
   return state === 'critical' ? 'warning' : 'error';
 }
 
-/** The tree of the organization: servers are virtual servers, never nodes (E-5). Administrative groups show when the organization's properties say so. */
+/**
+ * Builds the organization tree, which lists virtual servers rather than nodes (E-5). Administrative groups
+ * appear only if enabled in the organization's properties.
+ */
 export function managerTree(world: World, showsAdminGroups: boolean, texts: Texts): readonly TreeNode[] {
   const node = (kind: PlaceKind, names: Names, children: readonly TreeNode[] = []): TreeNode => {
     const place = placeOf(kind, names);
@@ -87,7 +89,9 @@ export function managerTree(world: World, showsAdminGroups: boolean, texts: Text
 
 type MakeNode = (kind: PlaceKind, names: Names, children?: readonly TreeNode[]) => TreeNode;
 
-/** Routing groups with their members, and with the connector that leads to each where there are several (E-68). */
+/**
+ * Builds the routing groups and their members. Each also has a connector if there are several groups (E-68).
+ */
 function routingGroupNodes(world: World, node: MakeNode): readonly TreeNode[] {
   return world.directory.routingGroups.map((routingGroup) => {
     const members = routingGroupMembers(world, routingGroup).map(({ name }) =>
@@ -130,10 +134,9 @@ function serverNode(world: World, evs: ExchangeVirtualServer, node: MakeNode, te
     : { ...base, state: mark, stateText: texts.serverState(serverStatus(world, evs).state) };
 }
 
-/** What is closed when the console opens. */
 const shutAtFirst: readonly PlaceKind[] = ['store', 'protocols', 'recipients', 'routingGroups'];
 
-/** Ids of everything that is open when the console opens: down to the storage groups. */
+/** Returns the IDs of the initially expanded branches, down to the storage groups. */
 export function openAtFirst(nodes: readonly TreeNode[]): readonly string[] {
   return nodes.flatMap((one) =>
     one.children === undefined || shutAtFirst.some((kind) => one.id.startsWith(`${kind}|`))

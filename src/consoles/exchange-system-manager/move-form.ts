@@ -3,17 +3,16 @@ import { exchangeServers, storageGroupNamed, storesOf } from '#domain/selectors'
 import type { WizardSpec, WizardState } from '../shared/wizard-machine.ts';
 import type { Place } from './places.ts';
 
-/** Pages of the Exchange Task Wizard in order. */
+/** The Exchange Task Wizard's pages, in order. */
 export const movePages = ['welcome', 'task', 'target', 'corrupt', 'schedule', 'completing'] as const;
 
-/** One of them. */
 export type MovePage = (typeof movePages)[number];
 
-/** What the wizard asks for. */
+/** The input fields for a mailbox move. */
 export interface MoveForm {
   readonly node: string;
   readonly place: Place;
-  /** How many mailboxes. */
+  /** The number of mailboxes to move. */
   readonly mailboxes: number;
   readonly toServer: string;
   readonly toStorageGroup: string;
@@ -26,14 +25,14 @@ export interface MoveForm {
   readonly endsAt: string;
 }
 
-/** A mailbox store to which mailboxes may go. */
+/** A possible destination store for a mailbox move. */
 export interface MoveTarget {
   readonly id: string;
   readonly storageGroup: string;
   readonly store: string;
 }
 
-/** Mailbox stores of a server, but for the one that the mailboxes are in. */
+/** Lists a server's mailbox stores, excluding the source store. */
 export function targetsOn(world: World, server: string, from: Place): readonly MoveTarget[] {
   const evs = exchangeServers(world).find(({ name }) => name === server);
   if (evs === undefined) return [];
@@ -50,7 +49,7 @@ export function targetsOn(world: World, server: string, from: Place): readonly M
     );
 }
 
-/** The wizard as it opens: all mailboxes of the store, to the first other server that has a store. */
+/** Returns the initial wizard state, which moves all mailboxes to the first other server that has a store. */
 export function newMove(world: World, node: string, place: Place): WizardState<MoveForm, MovePage> {
   const servers = exchangeServers(world).map(({ name }) => name);
   const others = [...servers.filter((name) => name !== place.server), place.server];
@@ -75,7 +74,6 @@ export function newMove(world: World, node: string, place: Place): WizardState<M
   return { page: 'welcome', fields };
 }
 
-/** The one command that the wizard ends in. */
 export function moveCommand(form: MoveForm): CommandOf<'moveMailboxes'> {
   const { server, storageGroup, store } = form.place;
   return {
@@ -101,7 +99,7 @@ const taskCodes: readonly ReasonCode[] = [
   'exchange.noSystemManager',
 ];
 
-/** Which page may go on when. */
+/** Defines the Exchange Task Wizard, which submits `moveMailboxes`. */
 export const moveWizard: WizardSpec<MoveForm, MovePage> = {
   pagesOf: () => movePages,
   commandOf: moveCommand,

@@ -6,12 +6,12 @@ import { warningTexts } from '../shared/reason-text.ts';
 
 export interface MoveQuestionProps {
   readonly title: string;
-  /** The engine's answer to the command that would move the files. */
+  /** The engine's verdict on the command that moves the files. */
   readonly verdict: Verdict;
   readonly onAnswer: (isYes: boolean) => void;
 }
 
-/** What files on the move cost, and whether they are to be moved all the same. */
+/** Warns about the impact of moving database or log files and asks for confirmation. */
 export function MoveQuestion({ title, verdict, onAnswer }: MoveQuestionProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   return (

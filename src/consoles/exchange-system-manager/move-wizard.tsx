@@ -28,7 +28,7 @@ import type { Place } from './places.ts';
 
 export interface MoveWizardProps {
   readonly place: Place;
-  /** How many mailboxes there are. */
+  /** The number of mailboxes in the source store. */
   readonly mailboxes: number;
   readonly world: World;
   readonly node: string;
@@ -41,7 +41,7 @@ interface PageProps {
   readonly change: (patch: Partial<MoveForm>) => void;
 }
 
-/** Exchange Task Wizard ▸ Move Mailbox; ends in `moveMailboxes`. The work goes on without it. */
+/** The Move Mailbox task of the Exchange Task Wizard. The move continues after the wizard closes. */
 export function MoveWizard({ place, mailboxes, world, node, commands, onClose }: MoveWizardProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const wizard = useWizardMachine(

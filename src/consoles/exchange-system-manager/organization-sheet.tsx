@@ -10,7 +10,7 @@ export interface OrganizationSheetProps {
   readonly onClose: () => void;
 }
 
-/** Properties of the organization: what this window shows of it. */
+/** The organization's property sheet, which shows or hides administrative groups in this window. */
 export function OrganizationSheet(props: OrganizationSheetProps): ReactNode {
   const { showsAdminGroups, onShow, onClose } = props;
   const { t } = useTranslation('consoles-esm');

@@ -1,7 +1,6 @@
 import type { MailProtocol } from '#domain';
 import { mailProtocols } from '#domain/selectors';
 
-/** Kinds of places in the tree. */
 export const placeKinds = [
   'root',
   'adminGroups',
@@ -28,37 +27,36 @@ export const placeKinds = [
   'status',
 ] as const;
 
-/** One of them. */
 export type PlaceKind = (typeof placeKinds)[number];
 
-/** A place in the tree: its kind, and the names that lead to it; empty where it needs none. */
+/** Identifies a tree item by its kind and the names on its path. Names that do not apply are empty. */
 export interface Place {
   readonly kind: PlaceKind;
   readonly adminGroup: string;
   readonly server: string;
-  /** Of a protocol. */
+  /** Meaningful only for protocol items. */
   readonly protocol: MailProtocol;
   readonly storageGroup: string;
   readonly store: string;
   readonly routingGroup: string;
 }
 
-/** No name in the organization may contain it. */
+/** Names in the organization cannot contain this character. */
 const line = '|';
 
-/** A place with the names that matter there. */
+/** Creates a tree location, using defaults for the names that are omitted. */
 export function placeOf(kind: PlaceKind, names: Partial<Omit<Place, 'kind'>> = {}): Place {
   const none = { adminGroup: '', server: '', storageGroup: '', store: '', routingGroup: '' };
   return { kind, protocol: 'smtp', ...none, ...names };
 }
 
-/** A place as the id of a node of the tree. */
+/** Serializes a location as a tree node ID. */
 export function idOf(place: Place): string {
   const { kind, adminGroup, server, protocol, storageGroup, store, routingGroup } = place;
   return [kind, adminGroup, server, protocol, storageGroup, store, routingGroup].join(line);
 }
 
-/** The place that an id stands for; the root for what is none. */
+/** Parses a tree node ID. An invalid ID yields the root. */
 export function placeWithId(id: string): Place {
   const [kind, adminGroup = '', server = '', protocol, storageGroup = '', store = '', routingGroup = ''] =
     id.split(line);

@@ -18,37 +18,17 @@ export interface ProtocolSheetProps {
   readonly onClose: () => void;
 }
 
-/** Where Windows keeps such logs by itself: on the drive of the node (E-73). */
+/** The default log folder in Windows, which is on the node's local disk (E-73). */
 const localLogs = 'C:\\WINDOWS\\System32\\LogFiles';
 
-/** Properties of a protocol's virtual server ▸ General: its address, and the log of SMTP (E-73, E-74). */
-export function ProtocolSheet({
-  evs,
-  protocol,
-  world,
-  node,
-  commands,
-  onClose,
-}: ProtocolSheetProps): ReactNode {
+/** A protocol virtual server's property sheet, including its IP address and SMTP logging (E-73, E-74). */
+export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
+  const { evs, protocol, world, node, commands, onClose } = props;
   const { t } = useTranslation('consoles-esm');
   const texts = useTexts();
-  const now = protocolSettings(evs, protocol);
-  const [unassigned, setUnassigned] = useState(now.unassigned === true);
-  const [requiresSsl, setRequiresSsl] = useState(now.requireSsl === true);
-  const [log, setLog] = useState<string | null>(now.logDirectory ?? null);
-  const isMoved = unassigned !== (now.unassigned === true);
-  const isSecured = requiresSsl !== (now.requireSsl === true);
-  const isLogged = (log?.trim() ?? null) !== (now.logDirectory ?? null);
-  const command: CommandOf<'setProtocolProperties'> = {
-    type: 'setProtocolProperties',
-    node,
-    server: evs.name,
-    protocol,
-    ...(isMoved ? { unassigned } : {}),
-    ...(isSecured ? { requireSsl: requiresSsl } : {}),
-    ...(isLogged ? { logDirectory: log?.trim() ?? null } : {}),
-  };
-  const isChanged = isMoved || isLogged || isSecured;
+  const form = useProtocolForm(props);
+  const { command, isAddressChanged, isSslChanged, isLogChanged } = form;
+  const isChanged = isAddressChanged || isLogChanged || isSslChanged;
   const verdict = commands.query(command);
   const apply = () => !isChanged || commands.submit(command).ok;
   const accessTab = {
@@ -60,10 +40,10 @@ export function ProtocolSheet({
         world={world}
         node={node}
         commands={commands}
-        requiresSsl={requiresSsl}
-        onChange={setRequiresSsl}
+        requiresSsl={form.requiresSsl}
+        onChange={form.setRequiresSsl}
       >
-        <WarningNotes verdict={verdict} isShown={isSecured} />
+        <WarningNotes verdict={verdict} isShown={isSslChanged} />
       </AccessPage>
     ),
   };
@@ -86,12 +66,12 @@ export function ProtocolSheet({
               evs={evs}
               protocol={protocol}
               world={world}
-              unassigned={unassigned}
-              setUnassigned={setUnassigned}
-              log={log}
-              setLog={setLog}
+              unassigned={form.unassigned}
+              setUnassigned={form.setUnassigned}
+              log={form.log}
+              setLog={form.setLog}
             >
-              <WarningNotes verdict={verdict} isShown={isMoved || isLogged} />
+              <WarningNotes verdict={verdict} isShown={isAddressChanged || isLogChanged} />
             </GeneralPage>
           ),
         },
@@ -101,10 +81,42 @@ export function ProtocolSheet({
   );
 }
 
+/** Holds the sheet's unsaved values and builds a command that contains only the changed ones. */
+function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
+  const now = protocolSettings(evs, protocol);
+  const [unassigned, setUnassigned] = useState(now.unassigned === true);
+  const [requiresSsl, setRequiresSsl] = useState(now.requireSsl === true);
+  const [log, setLog] = useState<string | null>(now.logDirectory ?? null);
+  const isAddressChanged = unassigned !== (now.unassigned === true);
+  const isSslChanged = requiresSsl !== (now.requireSsl === true);
+  const isLogChanged = (log?.trim() ?? null) !== (now.logDirectory ?? null);
+  const command: CommandOf<'setProtocolProperties'> = {
+    type: 'setProtocolProperties',
+    node,
+    server: evs.name,
+    protocol,
+    ...(isAddressChanged ? { unassigned } : {}),
+    ...(isSslChanged ? { requireSsl: requiresSsl } : {}),
+    ...(isLogChanged ? { logDirectory: log?.trim() ?? null } : {}),
+  };
+  return {
+    unassigned,
+    setUnassigned,
+    requiresSsl,
+    setRequiresSsl,
+    log,
+    setLog,
+    isAddressChanged,
+    isSslChanged,
+    isLogChanged,
+    command,
+  };
+}
+
 interface GeneralPageProps extends Pick<ProtocolSheetProps, 'evs' | 'protocol' | 'world'> {
   readonly unassigned: boolean;
   readonly setUnassigned: (unassigned: boolean) => void;
-  /** Folder of the log; null for none. */
+  /** The log folder, or null if logging is disabled. */
   readonly log: string | null;
   readonly setLog: (log: string | null) => void;
   readonly children: ReactNode;

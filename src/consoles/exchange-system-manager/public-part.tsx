@@ -6,15 +6,15 @@ import { formatDuration } from '#i18n';
 import { Select, TextField } from '#ui';
 import type { StoreSheetProps } from './store-sheet-props.ts';
 
-/** Whose public folder store the users of a mailbox store open, as its dialog has it. */
+/** The selected server for a mailbox store's default public folder store. */
 export interface PublicChoice {
   readonly server: string;
   readonly choose: (server: string) => void;
-  /** Carries the choice out; false when it was refused. */
+  /** Saves the selection. Returns false if the engine rejects it. */
   readonly apply: () => boolean;
 }
 
-/** The choice of a mailbox store's default public folder store (E-68). */
+/** Manages the selection of a mailbox store's default public folder store (E-68). */
 export function usePublicServer({ evs, group, store, world, node, commands }: StoreSheetProps): PublicChoice {
   const now = store === null ? evs.name : (publicServerOf(world, evs, store)?.name ?? '');
   const [server, choose] = useState(now);
@@ -33,7 +33,9 @@ export function usePublicServer({ evs, group, store, world, node, commands }: St
   return { server, choose, apply };
 }
 
-/** The part of a store's page General that is about public folders: the default of a mailbox store, the content of a public one. */
+/**
+ * Shows the default public folder store for a mailbox store, or the replica status for a public folder store.
+ */
 export function PublicPart({
   evs,
   store,
@@ -66,7 +68,7 @@ export function PublicPart({
   );
 }
 
-/** How far the move of the replicas has come; null while none is going on. */
+/** Describes the replica move in progress, or returns null if there is none. */
 function underWay(world: World, t: ReturnType<typeof useTranslation<'consoles-esm'>>['t']): string | null {
   const job = jobsOf(world, 'moveReplicas').find(({ state }) => state === 'running');
   if (job === undefined) return null;

@@ -9,7 +9,7 @@ import type { OpenDialog } from './manager-menu.ts';
 import type { Place } from './places.ts';
 import { WarningNotes } from './warning-notes.tsx';
 
-/** What one server does for the others, and a dialog gives to another one (E-68). */
+/** The roles that one server performs for the others and that can be reassigned (E-68). */
 export const sharedWork = [
   'recipientUpdate',
   'bridgehead',
@@ -17,7 +17,6 @@ export const sharedWork = [
   'replicas',
 ] as const satisfies readonly OpenDialog['kind'][];
 
-/** One of them. */
 export type SharedWork = (typeof sharedWork)[number];
 
 export interface RoleSheetProps {
@@ -29,7 +28,10 @@ export interface RoleSheetProps {
   readonly onClose: () => void;
 }
 
-/** Which server does it now, and which one is to do it: Recipient Update Service, target bridgehead, postmaster, replicas of public folders (E-68). */
+/**
+ * Moves the Recipient Update Service, bridgehead role, postmaster mailbox or public folder replicas to
+ * another server (E-68).
+ */
 export function RoleSheet({ work, place, world, node, commands, onClose }: RoleSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const role = work === 'replicas' ? 'publicFolders' : work;
@@ -73,7 +75,7 @@ export function RoleSheet({ work, place, world, node, commands, onClose }: RoleS
   );
 }
 
-/** Servers that the list offers; what speaks against one says the engine. */
+/** Lists the candidate servers for a role. The engine validates the selection. */
 function offeredTo(world: World, work: SharedWork, { routingGroup }: Place): readonly string[] {
   const servers = work === 'bridgehead' ? routingGroupMembers(world, routingGroup) : exchangeServers(world);
   return servers

@@ -16,7 +16,7 @@ export interface ServerSheetProps {
   readonly onClose: () => void;
 }
 
-/** Properties of a server: General, and Monitoring with the services that are watched (E-72). */
+/** A server's property sheet, with General and Monitoring tabs (E-72). */
 export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const [watchMta, setWatchMta] = useState(evs.mtaUnwatched !== true);
@@ -76,7 +76,10 @@ interface WatchedListProps extends Pick<ServerSheetProps, 'evs' | 'world'> {
   readonly setWatchMta: (watch: boolean) => void;
 }
 
-/** The services of the list, each with how it is. Only the MTA can be taken off: it is the one that later servers do not have. */
+/**
+ * Lists the monitored services and their states. Only the MTA can be removed, because additional virtual
+ * servers do not have one.
+ */
 function WatchedList({ evs, world, watchMta, setWatchMta }: WatchedListProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const texts = useTexts();

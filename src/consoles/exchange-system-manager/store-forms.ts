@@ -1,13 +1,13 @@
 import type { CommandOf, ExchangeVirtualServer, StorageGroup, World } from '#domain';
 import { dataLettersOf } from '#domain/selectors';
 
-/** The data directory's last part, in which the product puts everything new. */
+/** Returns the server's data folder on the given drive. Exchange creates new files there by default. */
 function folderOn(letter: string, evs: ExchangeVirtualServer): string {
   const folder = evs.dataDirectory.slice(3) || 'Exchsrvr';
   return `${letter}:\\${folder}`;
 }
 
-/** A new storage group as its dialog opens: below the data directory, as the product proposes it. */
+/** Builds the command for a new storage group, with default paths under the data directory. */
 export function newGroupCommand(
   world: World,
   evs: ExchangeVirtualServer,
@@ -26,7 +26,7 @@ export function newGroupCommand(
   };
 }
 
-/** A new mailbox store as its dialog opens: in the folder of the storage group's system files. */
+/** Builds the command for a new mailbox store, with its database in the storage group's system path. */
 export function newStoreCommand(
   { name: server }: ExchangeVirtualServer,
   group: StorageGroup,
@@ -43,7 +43,7 @@ export function newStoreCommand(
   };
 }
 
-/** A new public folder store as its dialog opens. */
+/** Builds the command for a new public folder store, with default values. */
 export function newPublicStoreCommand(
   { name: server }: ExchangeVirtualServer,
   group: StorageGroup,
@@ -60,12 +60,12 @@ export function newPublicStoreCommand(
   };
 }
 
-/** Where the product proposes to put the database of a store of this name. */
+/** Returns the default database path for a store name. */
 export function databasePath({ systemPath }: StorageGroup, name: string): string {
   return `${systemPath}\\${name.replaceAll(/["*?<>|/:\\]/g, '')}.edb`;
 }
 
-/** The streaming file lies beside the database and has its name. */
+/** The streaming file has the same folder and base name as the database. */
 export function streamingPath(database: string): string {
   return database.replace(/\.edb$/i, '.stm');
 }

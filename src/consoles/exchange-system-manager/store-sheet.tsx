@@ -13,7 +13,7 @@ import { databasePath, newPublicStoreCommand, newStoreCommand, streamingPath } f
 import type { StoreSheetProps } from './store-sheet-props.ts';
 import { WarningNotes } from './warning-notes.tsx';
 
-/** New Mailbox Store, or the properties of a store: General and Database (L-7, E-4, A-37). */
+/** Creates or edits a store on the General and Database tabs (L-7, E-4, A-37). */
 export function StoreSheet(props: StoreSheetProps): ReactNode {
   const { evs, group, store, storeKind, node, commands, onMade, onClose } = props;
   const { t } = useTranslation('consoles-esm');

@@ -4,7 +4,7 @@ import type { Verdict } from '#domain';
 import { Icon } from '#ui';
 import { reasonText, warningTexts } from '../shared/reason-text.ts';
 
-/** What the engine says to a command as it is filled in: why not, or what it warns of. Nothing when it has nothing to say. */
+/** Shows the engine's rejection reason or warnings for the current input, if any. */
 export function WarningNotes({
   verdict,
   isShown = true,

@@ -8,7 +8,10 @@ import { useLicencePage } from '../shared/licence-page.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 import '../shared/windows-consoles.css';
 
-/** The installer of GOexchange Server: it asks for the virtual server on this node (GX-43). Run again, it removes the program. */
+/**
+ * The GOexchange Server installer, which prompts for a virtual server on this node (GX-43). If the program is
+ * already installed, it uninstalls it.
+ */
 export function GoExchangeSetup(props: ConsoleProps): ReactNode {
   const computer = nodeNamed(props.world, props.node);
   return computer === undefined ? null : <Setup {...props} computer={computer} />;

@@ -26,13 +26,16 @@ import { stateText } from './words.ts';
 import '../shared/windows-consoles.css';
 import './goexchange.css';
 
-/** Progress and the next start of a plan depend on the clock: the world is looked at anew each minute. */
+/** Re-renders every simulated minute, because job progress and scheduled start times depend on the clock. */
 function useWorldByMinute({ session }: ConsoleProps): World {
   useWorldValue(session, ({ now }) => Math.floor(now / 60_000));
   return session.frame().world;
 }
 
-/** The console of GOexchange. It is free and on every server; what it manages are the agents on the nodes (GX-1, GX-3). */
+/**
+ * The GOexchange console, which manages the agents on the nodes. It is free and available on every server
+ * (GX-1, GX-3).
+ */
 export function GoExchange(props: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const commands = useCommands(props.session);
@@ -57,25 +60,17 @@ export function GoExchange(props: ConsoleProps): ReactNode {
       ? go(row)
       : open({ kind: view === 'history' ? 'report' : 'plan', node: server.id, row });
   const onSelect = (row: string | null) => setAt({ ...at, row });
-  const onMade = (row: string) => {
+  const onCreated = (row: string) => {
     setAt({ id: `${dialog?.node}/jobs`, row });
     open(null);
   };
   const computer = nodeNamed(world, dialog?.node ?? '');
   const tree = consoleTree(world, servers, t);
+  const status = server === undefined ? '' : `${server.id}: ${stateText(world, server, t)}`;
   return (
     <ConsoleFrame
-      menuBar={
-        <ActionMenuBar
-          id="action"
-          label={t('menu.action')}
-          exitLabel={t('menu.exit')}
-          entries={menuOf(chosen)}
-        />
-      }
-      statusBar={
-        <StatusBar parts={[server === undefined ? '' : `${server.id}: ${stateText(world, server, t)}`]} />
-      }
+      menuBar={<GoExchangeMenuBar entries={menuOf(chosen)} />}
+      statusBar={<StatusBar parts={[status]} />}
     >
       <SplitPane
         firstLabel={t('tree')}
@@ -101,7 +96,7 @@ export function GoExchange(props: ConsoleProps): ReactNode {
           world={world}
           computer={computer}
           commands={commands}
-          onMade={onMade}
+          onCreated={onCreated}
           onClose={() => open(null)}
         />
       )}
@@ -109,7 +104,12 @@ export function GoExchange(props: ConsoleProps): ReactNode {
   );
 }
 
-/** Every branch is open until somebody closes it, that of an agent that has just been installed too. */
+function GoExchangeMenuBar({ entries }: { entries: readonly MenuEntry[] }): ReactNode {
+  const { t } = useTranslation('consoles-goexchange');
+  return <ActionMenuBar id="action" label={t('menu.action')} exitLabel={t('menu.exit')} entries={entries} />;
+}
+
+/** Tracks collapsed branches instead of expanded ones, so that a newly installed agent appears expanded. */
 function Tree(props: {
   readonly nodes: readonly TreeNode[];
   readonly selectedId: string;

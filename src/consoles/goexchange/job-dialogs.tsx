@@ -19,7 +19,7 @@ import { clockText, instantText } from './words.ts';
 
 const DAY_MS = 86_400_000;
 
-/** Fields, what the engine says of them, and OK for their command. */
+/** A form dialog that shows validation messages for `command` and submits it on OK. */
 function CommandDialog({
   title,
   command,
@@ -56,9 +56,9 @@ function CommandDialog({
   );
 }
 
-/** New Job: a script, and one store of the designated virtual server or all (GX-5). */
+/** Creates a job that runs a script on one or all stores of the designated virtual server (GX-5). */
 export function NewJobDialog(
-  props: ServerDialogProps & { readonly onMade: (job: string) => void },
+  props: ServerDialogProps & { readonly onCreated: (job: string) => void },
 ): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const { world, computer } = props;
@@ -81,7 +81,7 @@ export function NewJobDialog(
       {...props}
       title={t('job.title', { node: computer.name })}
       command={{ type: 'createMaintenanceJob', node: computer.name, job, ...work }}
-      onDone={() => props.onMade(job)}
+      onDone={() => props.onCreated(job)}
     >
       <TextField label={t('job.name')} value={name} onChange={setName} shouldFocus />
       <RadioGroup
@@ -108,7 +108,7 @@ export function NewJobDialog(
   );
 }
 
-/** When a job runs, how often, and by when it has to be over (GX-6). */
+/** Sets a job's start time, recurrence and deadline (GX-6). */
 export function PlanDialog(props: ServerDialogProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const { world, computer, row, commands } = props;
@@ -161,5 +161,5 @@ export function PlanDialog(props: ServerDialogProps): ReactNode {
   );
 }
 
-/** People write `6:00` for `06:00`. */
+/** Pads a time such as `6:00` to `06:00`. */
 const asClock = (typed: string): string => typed.trim().replace(/^\d:/, '0$&');

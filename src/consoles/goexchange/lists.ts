@@ -6,10 +6,10 @@ import type { Place } from './places.ts';
 import { type Server, signs } from './servers.ts';
 import { clockText, instantText, resultText, stateText, type Words } from './words.ts';
 
-/** A cell: its text, with what it is sorted by where that is not the text. */
+/** A cell's text, optionally with a numeric sort key. */
 type Cell = string | { readonly text: string; readonly order: number };
 
-/** A line of the list beside the tree. */
+/** A row in the details pane. */
 export interface Line {
   readonly id: string;
   readonly icon: { readonly name: IconName; readonly state: IconState | undefined };
@@ -69,7 +69,9 @@ function planLine(world: World, computer: ComputerNode, job: MaintenanceJob, t: 
   };
 }
 
-/** The lines at a place: servers above them, else jobs, planned jobs, or runs with the newest first (GX-4). */
+/**
+ * Returns the rows for a tree location: servers, jobs, scheduled jobs or job history, newest first (GX-4).
+ */
 export function linesAt(
   world: World,
   servers: readonly Server[],
@@ -105,7 +107,6 @@ export function linesAt(
     .toReversed();
 }
 
-/** The columns of a list. */
 export function columnsOf(list: keyof typeof headings, t: Words): readonly ListColumn<Line>[] {
   return headings[list].map((id, index) => {
     const cellOf = ({ cells }: Line) => {

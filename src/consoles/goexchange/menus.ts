@@ -6,14 +6,14 @@ import type { Place } from './places.ts';
 import { answers, type Server } from './servers.ts';
 import type { Words } from './words.ts';
 
-/** A dialog about a server; `row` is the job or the run that it is about. */
+/** Identifies the open dialog and its server. `row` identifies the job or history entry. */
 export interface OpenDialog {
   readonly kind: 'newJob' | 'plan' | 'licence' | 'report' | Question;
   readonly node: string;
   readonly row: string;
 }
 
-/** What each dialog of the console gets. */
+/** Props shared by all GOexchange dialogs. */
 export interface ServerDialogProps {
   readonly world: World;
   readonly computer: ComputerNode;
@@ -22,7 +22,7 @@ export interface ServerDialogProps {
   readonly onClose: () => void;
 }
 
-/** Commands that are given only after a yes. */
+/** Builders for the commands that need confirmation. */
 export const questions = {
   run: (node: string, job: string): Command => ({ type: 'runMaintenanceJob', node, job }),
   unplan: (node: string, job: string): Command => ({ type: 'unplanMaintenanceJob', node, job }),
@@ -39,13 +39,13 @@ interface MenuTools {
   readonly open: (dialog: OpenDialog) => void;
 }
 
-/** Why nothing can be asked of a server; empty while it answers. */
+/** Returns why a server's agent is unavailable, or an empty string if it is available. */
 export function silence(server: Server, t: Words): string {
   if (answers(server)) return '';
   return t(server.state === 'noAgent' ? 'server.noAgent' : 'server.unreachable', { node: server.id });
 }
 
-/** What can be done at a place, and to the line that is chosen there. */
+/** Builds the menu for a tree location and its selected row. */
 export function menuAt(
   { server, view }: Place,
   chosen: string | null,

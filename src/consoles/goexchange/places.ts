@@ -6,16 +6,16 @@ import { stateText, type Words } from './words.ts';
 const views = ['jobs', 'plan', 'history'] as const;
 const icons = { jobs: 'settings', plan: 'clock', history: 'document' } as const;
 
-/** Ids of the branches above the servers; no computer can be called so. */
+/** The IDs of the fixed branches. The slash prevents collisions with computer names. */
 export const branches = { root: '/', maintenance: '/maintenance', recovery: '/recovery' } as const;
 
-/** Where in the tree one is: at a server, at one of its views, or above the servers. */
+/** The selected server and view. Both are undefined for the fixed branches. */
 export interface Place {
   readonly server: Server | undefined;
   readonly view: (typeof views)[number] | undefined;
 }
 
-/** The place that an id of the tree stands for. The views of a server that no longer answers are gone. */
+/** Resolves a tree node ID. A server whose agent is unavailable has no views. */
 export function placeOf(servers: readonly Server[], id: string): Place {
   const [node, view] = id.split('/');
   const server = servers.find((one) => one.id === node);
@@ -25,7 +25,7 @@ export function placeOf(servers: readonly Server[], id: string): Place {
   };
 }
 
-/** GOexchange ▸ Maintenance ▸ servers ▸ jobs, plan, history (GX-3, GX-4). */
+/** Builds the console tree, with jobs, schedule and history views under each server (GX-3, GX-4). */
 export function consoleTree(world: World, servers: readonly Server[], t: Words): readonly TreeNode[] {
   const children = servers.map(
     (server): TreeNode => ({

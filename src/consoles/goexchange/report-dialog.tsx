@@ -9,7 +9,7 @@ import { instantText, resultText } from './words.ts';
 
 const counts = ['errors', 'warnings', 'corrections'] as const;
 
-/** The report of a run: result, duration, and of each store its sizes and passes (GX-39). */
+/** Shows a maintenance run's result and duration, and the sizes and passes for each store (GX-39). */
 export function ReportDialog({ world, computer, row, onClose }: ServerDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-goexchange', 'ui']);
   const run = computer.goexchange?.runs[Number(row)];
@@ -27,7 +27,7 @@ export function ReportDialog({ world, computer, row, onClose }: ServerDialogProp
         </Button>
       }
     >
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it is longer than its dialog, and keys have to scroll it */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll */}
       <section className="k-stack" tabIndex={0} aria-label={t('menu.report')}>
         <FactList
           className="gx-facts"

@@ -7,13 +7,13 @@ import { NewJobDialog, PlanDialog } from './job-dialogs.tsx';
 import { type OpenDialog, questions, type ServerDialogProps } from './menus.ts';
 import { ReportDialog } from './report-dialog.tsx';
 
-/** The dialog that an item of the menu has opened. */
+/** Renders the dialog for the selected menu command. */
 export function ServerDialog({
   kind,
   ...props
 }: ServerDialogProps & {
   readonly kind: OpenDialog['kind'];
-  readonly onMade: (job: string) => void;
+  readonly onCreated: (job: string) => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   if (kind === 'newJob') return <NewJobDialog {...props} />;

@@ -32,13 +32,15 @@ function factsOf(world: World, server: Server, t: Words): FactLines {
   ];
 }
 
-/** What a server is licensed for, what it ignores, and how far its job is. */
+/**
+ * Shows a server's license, the virtual servers that it ignores (X-5) and the progress of its running job.
+ */
 export function ServerPage({ world, server }: { readonly world: World; readonly server: Server }): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   if (!answers(server)) return <p className="k-hint">{silence(server, t)}</p>;
   const run = runningMaintenance(server.computer);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and keys have to reach it
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll
     <section className="gx-page" tabIndex={0} aria-label={t('server.page', { node: server.id })}>
       <FactList className="gx-facts" facts={factsOf(world, server, t)} />
       {run === undefined ? null : <Progress world={world} run={run} />}

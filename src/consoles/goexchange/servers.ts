@@ -11,7 +11,7 @@ import {
 } from '#domain/selectors';
 import type { IconState } from '#ui';
 
-/** The sign beside a server, by how it stands (GX-10 to GX-14). */
+/** The icon badge for each server state (GX-10 to GX-14). */
 export const signs = {
   ready: undefined,
   planned: 'clock',
@@ -21,7 +21,7 @@ export const signs = {
   demo: 'key',
 } as const satisfies Record<string, IconState | undefined>;
 
-/** A server as the console lists it: always the node, never a virtual server (X-2). */
+/** A server in the console. It is always a physical node and never a virtual server (X-2). */
 export interface Server {
   readonly id: string;
   readonly computer: ComputerNode;
@@ -46,7 +46,9 @@ function stateOf(world: World, desk: string, computer: ComputerNode): Server['st
   return computer.goexchange.jobs.some(({ plan }) => plan !== undefined) ? 'planned' : 'ready';
 }
 
-/** Computers with Exchange, and those that still have the agent or a licence, as seen from the one at which the console runs. */
+/**
+ * Lists the computers that have Exchange, the agent or a license. Reachability is tested from `consoleNode`.
+ */
 export function serversSeenFrom(world: World, desk: string): readonly Server[] {
   return rows(world, 'node')
     .filter(
@@ -55,5 +57,5 @@ export function serversSeenFrom(world: World, desk: string): readonly Server[] {
     .map((computer) => ({ id: computer.name, computer, state: stateOf(world, desk, computer) }));
 }
 
-/** Whether its jobs, plan and history can be read. */
+/** Whether the agent is installed and reachable, so that its jobs, schedule and history can be read. */
 export const answers = ({ state }: Server): boolean => state !== 'noAgent' && state !== 'unreachable';

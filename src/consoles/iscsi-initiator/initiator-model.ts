@@ -1,27 +1,25 @@
 import type { Command, ComputerNode, World } from '#domain';
 import { initiatorOf, iscsiPathCount, iscsiTarget, knownTargets, targetName } from '#domain/selectors';
 
-/** How the initiator stands to a target. */
+/** The status of the initiator's connection to a target. */
 export type TargetStatus = 'connected' | 'reconnecting' | 'inactive';
 
-/** A target as the lists show it. */
 export interface TargetRow {
   readonly id: string;
-  /** Name of the array, as commands want it. */
+  /** The storage array's name, which commands use to identify the target. */
   readonly array: string;
-  /** Its iSCSI name. */
+  /** The target's iSCSI name. */
   readonly name: string;
   readonly status: TargetStatus;
   readonly persistent: boolean;
 }
 
-/** A target portal as the list shows it. */
 export interface PortalRow {
   readonly id: string;
   readonly address: string;
 }
 
-/** Every target that the initiator of the computer knows (T-18). */
+/** Lists the targets that the computer's initiator has discovered (T-18). */
 export function targetRows(world: World, computer: ComputerNode): readonly TargetRow[] {
   return knownTargets(world, computer).map((id) => {
     const array = world.entities.device[id]?.name ?? '';
@@ -31,12 +29,11 @@ export function targetRows(world: World, computer: ComputerNode): readonly Targe
   });
 }
 
-/** The target portals that were added, in that order. */
+/** Lists the target portals in the order in which they were added. */
 export function portalRows(computer: ComputerNode): readonly PortalRow[] {
   return initiatorOf(computer).portals.map((address) => ({ id: address, address }));
 }
 
-/** Log On. */
 export const logOnCommand = (node: string, target: string, persistent: boolean): Command => ({
   type: 'logOnTarget',
   node,

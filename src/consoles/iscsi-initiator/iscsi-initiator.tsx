@@ -11,7 +11,7 @@ import { TargetsPage } from './targets-page.tsx';
 import '../shared/windows-consoles.css';
 import './iscsi-initiator.css';
 
-/** Control Panel ▸ iSCSI Initiator: which arrays this computer asks over the LAN, and on which it is logged on (T-18). */
+/** The iSCSI Initiator control panel, which discovers and logs on to storage arrays over the LAN (T-18). */
 export function IscsiInitiator({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   useWindowTitle(t('iscsi.title'));

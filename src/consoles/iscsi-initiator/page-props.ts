@@ -1,7 +1,7 @@
 import type { ComputerNode, World } from '#domain';
 import type { Commands } from '../shared/use-commands.tsx';
 
-/** What every page of the initiator needs. */
+/** Props shared by all iSCSI Initiator tabs. */
 export interface PageProps {
   readonly world: World;
   readonly computer: ComputerNode;

@@ -4,7 +4,7 @@ import { Button, ListView } from '#ui';
 import { type TargetRow, targetRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
 
-/** Persistent Targets: those on which the computer is logged on again whenever Windows starts. */
+/** Lists the targets that the computer logs on to automatically when Windows starts. */
 export function PersistentPage({ world, computer, commands }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [selected, setSelected] = useState<string | null>(null);

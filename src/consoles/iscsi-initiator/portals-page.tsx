@@ -6,10 +6,10 @@ import { reasonText } from '../shared/reason-text.ts';
 import { type PortalRow, portalRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
 
-/** The port at which portals listen. */
+/** The standard TCP port for target portals. */
 const socket = '3260';
 
-/** Target Portals: the addresses at which the initiator asks for targets. */
+/** The Target Portals tab, which lists the addresses used for target discovery. */
 export function PortalsPage(props: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { computer, commands } = props;
@@ -50,13 +50,13 @@ export function PortalsPage(props: PageProps): ReactNode {
   );
 }
 
-/** Add Target Portal: asks the portal at once, and stays open when nobody answers. */
+/** The Add Target Portal dialog. It contacts the portal on OK and stays open if there is no response. */
 function AddPortal({ computer, commands, onClose }: PageProps & { readonly onClose: () => void }): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [address, setAddress] = useState('');
   const command: Command = { type: 'addTargetPortal', node: computer.name, address };
   const verdict = commands.query(command);
-  // Whether somebody answers turns out on OK, as there.
+  // As in Windows, connection errors appear only after the user clicks OK.
   const isWrong = !verdict.ok && verdict.reason === 'address.invalid';
   return (
     <Dialog

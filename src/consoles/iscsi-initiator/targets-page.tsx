@@ -6,7 +6,7 @@ import { reasonText } from '../shared/reason-text.ts';
 import { logOnCommand, type TargetRow, targetRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
 
-/** Available Targets: what the portals have told of, and on which the computer is logged on. */
+/** The Available Targets tab, which lists discovered targets and their connection status. */
 export function TargetsPage(props: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { world, computer, commands } = props;

@@ -22,7 +22,7 @@ interface ListRow {
 
 const folders: Readonly<Record<'root' | 'local', Place>> = { root: 'local', local: 'rights' };
 
-/** Local Security Settings of one server: who has which right on it (L-48). */
+/** The Local Security Settings console, which manages a server's user rights assignments (L-48). */
 export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'events']);
   const commands = useCommands(session, node);

@@ -17,7 +17,7 @@ export interface RightSheetProps {
   readonly onClose: () => void;
 }
 
-/** Properties of one right: who has it on this computer (L-48). */
+/** The property sheet for editing which accounts have a user right on this computer (L-48). */
 export function RightSheet({ world, computer, right, commands, onClose }: RightSheetProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'events']);
   const before = holdersOfRight(world, computer, right);

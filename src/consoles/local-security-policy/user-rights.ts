@@ -2,14 +2,14 @@ import type { CommandOf, ComputerNode, UserRight, World } from '#domain';
 import { holdersOfRight, userRights } from '#domain/selectors';
 import { shownPrincipal } from '../shared/principals.ts';
 
-/** One line of User Rights Assignment. */
+/** A row in the User Rights Assignment list. */
 export interface RightRow {
   readonly id: UserRight;
-  /** Names of those who have the right, separated by commas. */
+  /** A comma-separated list of the accounts and groups that have the right. */
   readonly holders: string;
 }
 
-/** All rights of the computer that the console lists, with who has them (L-48). */
+/** Lists each user right and the accounts that have it on a computer (L-48). */
 export function rightRows(world: World, computer: ComputerNode): readonly RightRow[] {
   return userRights.map((id) => ({
     id,
@@ -19,7 +19,7 @@ export function rightRows(world: World, computer: ComputerNode): readonly RightR
   }));
 }
 
-/** What gives the right to somebody, or takes it away. */
+/** Returns a factory for commands that grant or revoke a user right. */
 export const rightCommand =
   (node: string, right: UserRight) =>
   (account: string, granted: boolean): CommandOf<'setUserRight'> => ({

@@ -8,13 +8,15 @@ import type { ConnectionRow } from './connection-list.ts';
 
 export interface AdvancedSettingsProps {
   readonly node: string;
-  /** In the order in which they are bound now. */
+  /** The connections in their current binding order. */
   readonly rows: readonly ConnectionRow[];
   readonly commands: Commands;
   readonly onClose: () => void;
 }
 
-/** Advanced Settings ▸ Adapters and Bindings: the order of the connections, the public one first on a cluster node (W-37). */
+/**
+ * The Adapters and Bindings dialog. On a cluster node, the public connection should be bound first (W-37).
+ */
 export function AdvancedSettings({ node, rows, commands, onClose }: AdvancedSettingsProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const before = rows.map((row) => row.adapter);

@@ -8,15 +8,15 @@ import { WinsServers } from './wins-servers.tsx';
 
 export interface AdvancedTcpipProps {
   readonly form: TcpipForm;
-  /** What the command would answer to these settings. */
+  /** Returns the engine's verdict on the proposed settings. */
   readonly judge: (form: TcpipForm) => Verdict;
-  /** What the command would answer to this WINS server. */
+  /** Returns the engine's verdict on a proposed WINS server address. */
   readonly judgeWins: (server: string) => Verdict;
   readonly onOk: (form: TcpipForm) => void;
   readonly onCancel: () => void;
 }
 
-/** Advanced TCP/IP Settings: all addresses, registration in DNS (W-32), the WINS servers and NetBIOS (W-33). */
+/** The Advanced TCP/IP Settings dialog: IP addresses, DNS registration (W-32), WINS and NetBIOS (W-33). */
 export function AdvancedTcpip({ form, judge, judgeWins, onOk, onCancel }: AdvancedTcpipProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [draft, setDraft] = useState(form);

@@ -2,13 +2,13 @@ import type { CommandOf, ComputerNode, World } from '#domain';
 import { nicsInBindingOrder } from '#domain/selectors';
 import { type ConnectionRow, connectionRows } from './connection-list.ts';
 
-/** The connections of a server in the order in which they are bound, first first (W-37). */
+/** Lists a server's connections in binding order (W-37). */
 export function boundRows(world: World, node: ComputerNode): readonly ConnectionRow[] {
   const rows = connectionRows(world, node);
   return nicsInBindingOrder(world, node).flatMap(({ id }) => rows.find(({ nic }) => nic.id === id) ?? []);
 }
 
-/** The order with one adapter a place up (-1) or down (1); the same when it cannot go further. */
+/** Moves an adapter up (-1) or down (1). Returns the same array if it cannot move any further. */
 export function moved(order: readonly string[], adapter: string, step: -1 | 1): readonly string[] {
   const from = order.indexOf(adapter);
   const other = order[from + step];
@@ -16,7 +16,6 @@ export function moved(order: readonly string[], adapter: string, step: -1 | 1): 
   return order.map((each) => (each === adapter ? other : each === other ? adapter : each));
 }
 
-/** What OK sends. */
 export function orderCommand(node: string, order: readonly string[]): CommandOf<'setBindingOrder'> {
   return { type: 'setBindingOrder', node, adapters: [...order] };
 }

@@ -1,22 +1,22 @@
 import type { ComputerNode, Nic, PortId, World } from '#domain';
 import { addressConflict, nicLinked, nicsOf, portsOfNic } from '#domain/selectors';
 
-/** What Network Connections says of a connection: whether it is in use, its link, and whether Windows took its address away (V-54). */
+/** A connection's status. `conflict` means that Windows disabled its duplicate IP address (V-54). */
 export type ConnectionStatus = 'connected' | 'disabled' | 'unplugged' | 'conflict';
 
-/** One line of the folder: a connection of this server as Windows shows it. */
+/** A row in the Network Connections folder. */
 export interface ConnectionRow {
   readonly nic: Nic;
-  /** The LAN port's own name, `nic1`; commands know the connection by it. */
+  /** The LAN port's name, such as `nic1`, which commands use to identify the connection. */
   readonly adapter: string;
   readonly status: ConnectionStatus;
-  /** What is printed beside the port, or beside those of a team, so that window and rear panel can be brought together. */
+  /** The rear-panel label of the port or teamed ports, so that the user can find the hardware. */
   readonly portLabel: string;
-  /** It is a team of adapters (W-36). */
+  /** Whether the connection is an adapter team (W-36). */
   readonly isTeam: boolean;
 }
 
-/** The connections of a server in the order of its ports. */
+/** Lists a server's connections in port order. */
 export function connectionRows(world: World, node: ComputerNode): readonly ConnectionRow[] {
   return nicsOf(world, node).map((nic) => ({
     nic,
@@ -29,7 +29,7 @@ export function connectionRows(world: World, node: ComputerNode): readonly Conne
   }));
 }
 
-/** How many connections have a link. */
+/** Counts the connections that have a link. */
 export function linkedCount(rows: readonly ConnectionRow[]): number {
   return rows.filter((row) => row.status === 'connected' || row.status === 'conflict').length;
 }
@@ -40,7 +40,7 @@ function statusOf(world: World, nic: Nic): ConnectionStatus {
   return addressConflict(world, nic) === null ? 'connected' : 'conflict';
 }
 
-/** The port's own name: `nic1` of `NODE1/nic1`. */
+/** Extracts the port name from a port ID, such as `nic1` from `NODE1/nic1`. */
 export function adapterOf(port: PortId): string {
   return port.slice(port.indexOf('/') + 1);
 }

@@ -5,12 +5,10 @@ import { reasonText } from '../shared/reason-text.ts';
 import type { Commands } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 
-/** A dialog about one connection. */
 export type ConnectionDialog = 'status' | 'repair' | 'rename' | 'properties';
 
-/** What the menu of a connection is made of. */
 export interface ConnectionMenu {
-  /** Null while none is chosen: all is grey then. */
+  /** The selected connection. If it is null, all items are disabled. */
   readonly row: ConnectionRow | null;
   readonly node: string;
   readonly commands: Commands;
@@ -18,7 +16,7 @@ export interface ConnectionMenu {
   readonly open: (dialog: ConnectionDialog) => void;
 }
 
-/** What a double click does: it shows how a connection is, enables one that is disabled, and sets up one without a cable. */
+/** The double-click action for each connection status. */
 const defaults = {
   connected: 'status',
   conflict: 'status',
@@ -26,13 +24,13 @@ const defaults = {
   unplugged: 'properties',
 } as const satisfies Record<ConnectionRow['status'], string>;
 
-/** Does what a double click on the line of this menu does. */
+/** Runs the menu's default item if it is enabled, as a double-click does. */
 export function doDefault(menu: readonly MenuEntry[]): void {
   for (const entry of menu)
     if (!isSeparator(entry) && entry.isDefault === true && entry.isDisabled !== true) entry.onAction?.();
 }
 
-/** Disable or Enable, Status, Repair, Rename and Properties of a connection. */
+/** Builds a connection's context menu. */
 export function connectionMenu({ row, node, commands, t, open }: ConnectionMenu): readonly MenuEntry[] {
   const isDisabled = row?.status === 'disabled';
   const adapter = row?.adapter ?? '';

@@ -15,7 +15,7 @@ export interface ConnectionPropertiesProps {
 
 const items = ['client', 'sharing', 'tcpip'] as const;
 
-/** The sheet of one connection. Its OK gives the one command that all its settings make. */
+/** A connection's property sheet. OK submits all settings in a single command. */
 export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNode {
   const { node, row, commands, onClose } = props;
   const { t } = useTranslation('consoles-windows');

@@ -17,7 +17,7 @@ export interface ConnectionStatusProps {
   readonly onClose: () => void;
 }
 
-/** Status of a connection that has a link: how fast it is, and by which address it is reached. */
+/** Shows the speed and IP configuration of a connection that has a link. */
 export function ConnectionStatusDialog(props: ConnectionStatusProps): ReactNode {
   const { world, node, row, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);

@@ -7,12 +7,12 @@ import { addressList, type TcpipForm, withAddresses } from './tcpip-form.ts';
 
 export interface IpSettingsProps {
   readonly form: TcpipForm;
-  /** What the command would answer to these settings. */
+  /** Returns the engine's verdict on the proposed settings. */
   readonly judge: (form: TcpipForm) => Verdict;
   readonly onChange: (form: TcpipForm) => void;
 }
 
-/** Advanced TCP/IP Settings ▸ IP Settings: every address of the connection, and its gateway. */
+/** The IP Settings tab, which edits all of a connection's addresses and its default gateway. */
 export function IpSettings({ form, judge, onChange }: IpSettingsProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (

@@ -22,12 +22,14 @@ type OpenDialog =
   | { readonly kind: Exclude<ConnectionDialog, 'status'>; readonly id: string }
   | { readonly kind: 'bindings' | 'teaming' };
 
-/** Network Connections of one server (W-28 to W-39): what each connection is called, has and says of its cable. */
+/**
+ * The Network Connections folder, which shows each connection's name, address and link status (W-28 to W-39).
+ */
 export function NetworkConnections({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);
   const [selected, setSelected] = useState<string | null>(null);
-  // Status stays open below what is opened from it.
+  // The Status dialog has separate state because it stays open behind the dialogs that it opens.
   const [status, setStatus] = useState<string | null>(null);
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
   const computer = nodeNamed(world, node);
@@ -54,14 +56,7 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
           others={[advancedMenu(t, rows.length === 0, (kind) => setDialog({ kind }))]}
         />
       }
-      statusBar={
-        <StatusBar
-          parts={[
-            t('common.objects', { count: rows.length }),
-            t('network.statusBar.link', { connected: linkedCount(rows), total: rows.length }),
-          ]}
-        />
-      }
+      statusBar={<ConnectionsStatusBar rows={rows} />}
     >
       <ListView
         label={t('network.list', { node })}
@@ -98,7 +93,19 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
   );
 }
 
-/** The mark on the picture of a connection. */
+function ConnectionsStatusBar({ rows }: { rows: readonly Row[] }): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  return (
+    <StatusBar
+      parts={[
+        t('common.objects', { count: rows.length }),
+        t('network.statusBar.link', { connected: linkedCount(rows), total: rows.length }),
+      ]}
+    />
+  );
+}
+
+/** The icon badge for each connection status. */
 const marks = {
   connected: undefined,
   disabled: 'paused',
@@ -126,7 +133,7 @@ function advancedMenu(
   return { id: 'advanced', label: t('network.menu.advanced'), entries };
 }
 
-/** Status of a connection, if one is asked for. */
+/** Renders the Status dialog if `row` is set. */
 function Status(props: {
   readonly world: World;
   readonly node: string;
@@ -157,7 +164,7 @@ interface DialogsProps {
   readonly world: World;
   readonly dialog: OpenDialog | null;
   readonly rows: readonly Row[];
-  /** The same in the order in which they are bound. */
+  /** The connections in binding order. */
   readonly bound: readonly ConnectionRow[];
   readonly node: string;
   readonly commands: Commands;

@@ -13,7 +13,7 @@ export interface RenameConnectionProps {
   readonly onClose: () => void;
 }
 
-/** Renames a connection and leaves its settings as they are. Says at once what is wrong with a name. */
+/** Renames a connection without changing its settings. The name is validated as the user types. */
 export function RenameConnection({ node, row, commands, onClose }: RenameConnectionProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [name, setName] = useState(row.nic.name);

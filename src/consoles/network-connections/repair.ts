@@ -2,10 +2,13 @@ import type { World } from '#domain';
 import { nicReachesDirectory } from '#domain/selectors';
 import type { ConnectionRow } from './connection-list.ts';
 
-/** The step at which Repair gives up; null when all were done. */
+/** The step at which Repair fails, or null if it succeeds. */
 export type RepairFailure = 'renew' | 'register' | null;
 
-/** Repair asks a DHCP server for the address anew, clears what Windows remembers of the network, and registers the names: what nobody answers cannot be done. */
+/**
+ * Repair renews the DHCP lease, flushes the network caches and registers the computer's names. Returns the
+ * first step whose server does not respond, or null.
+ */
 export function repairFailure(world: World, { nic }: ConnectionRow): RepairFailure {
   if (nic.address === '') return 'renew';
   return nic.registerInDns && !nicReachesDirectory(world, nic) ? 'register' : null;

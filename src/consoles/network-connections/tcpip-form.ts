@@ -1,17 +1,17 @@
 import type { BoundAddress, CommandOf, Nic } from '#domain';
 import { classMask } from '../shared/class-mask.ts';
 
-/** What the property sheets of a connection hold before OK turns it into one command. */
+/** The unsaved values on a connection's property sheets. */
 export interface TcpipForm {
   readonly name: string;
-  /** "Obtain an IP address automatically". */
+  /** Whether "Obtain an IP address automatically" is selected. */
   readonly isAutomatic: boolean;
   readonly address: string;
   readonly mask: string;
-  /** Further addresses, after the first. */
+  /** Any addresses in addition to the primary one. */
   readonly moreAddresses: readonly BoundAddress[];
   readonly gateway: string;
-  /** "Obtain DNS server address automatically"; only possible together with an automatic address. */
+  /** Whether "Obtain DNS server address automatically" is selected. It requires an automatic IP address. */
   readonly isDnsAutomatic: boolean;
   readonly preferredDns: string;
   readonly alternateDns: string;
@@ -21,7 +21,7 @@ export interface TcpipForm {
   readonly netbios: boolean;
 }
 
-/** The sheet as it opens: what is set now. */
+/** Creates a form from an adapter's current settings. */
 export function formOf(nic: Nic): TcpipForm {
   const isAutomatic = nic.address === '';
   return {
@@ -40,19 +40,19 @@ export function formOf(nic: Nic): TcpipForm {
   };
 }
 
-/** Changes the sheet. A fixed address takes the automatic DNS server away, as in the product. */
+/** Applies a patch. As in Windows, a static IP address turns off automatic DNS configuration. */
 export function changeForm(form: TcpipForm, patch: Partial<TcpipForm>): TcpipForm {
   const next = { ...form, ...patch };
   return next.isAutomatic ? next : { ...next, isDnsAutomatic: false };
 }
 
-/** Leaving the address field fills an empty mask with that of the address's class. */
+/** Fills an empty subnet mask with the default for the address's class. */
 export function prefillMask(form: TcpipForm): TcpipForm {
   const mask = classMask(form.address);
   return form.mask === '' && mask !== '' ? { ...form, mask } : form;
 }
 
-/** The one command that the sheets end in. Fields that are greyed do not count. */
+/** Builds the `configureConnection` command, ignoring disabled fields. */
 export function commandOf(form: TcpipForm, node: string, adapter: string): CommandOf<'configureConnection'> {
   const fixed = !form.isAutomatic;
   return {
@@ -71,13 +71,13 @@ export function commandOf(form: TcpipForm, node: string, adapter: string): Comma
   };
 }
 
-/** All addresses of the sheet in one list, as IP Settings shows them; an automatic one is not in it. */
+/** Lists the static addresses for the IP Settings tab, primary address first. */
 export function addressList(form: TcpipForm): readonly BoundAddress[] {
   if (form.isAutomatic || form.address === '') return [];
   return [{ address: form.address, mask: form.mask }, ...form.moreAddresses];
 }
 
-/** The sheet with another list: its first address is the one of the General page. */
+/** Replaces the form's addresses. The first becomes the primary address on the General tab. */
 export function withAddresses(
   form: TcpipForm,
   [first, ...moreAddresses]: readonly BoundAddress[],
@@ -85,7 +85,7 @@ export function withAddresses(
   return { ...form, address: first?.address ?? '', mask: first?.mask ?? '', moreAddresses };
 }
 
-/** Whether OK would change anything; an unchanged sheet closes without a command. */
+/** Whether the form differs from the adapter's current settings. */
 export function isChanged(form: TcpipForm, nic: Nic): boolean {
   return JSON.stringify(form) !== JSON.stringify(formOf(nic));
 }

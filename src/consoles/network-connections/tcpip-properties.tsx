@@ -8,13 +8,16 @@ import { changeForm, prefillMask, type TcpipForm } from './tcpip-form.ts';
 
 export interface TcpipPropertiesProps {
   readonly form: TcpipForm;
-  /** What the command would answer to these settings. */
+  /** Returns the engine's verdict on the proposed settings. */
   readonly judge: (form: TcpipForm) => Verdict;
   readonly onOk: (form: TcpipForm) => void;
   readonly onCancel: () => void;
 }
 
-/** Internet Protocol (TCP/IP) Properties: OK hands the settings to the connection's own sheet. */
+/**
+ * The Internet Protocol (TCP/IP) Properties dialog. OK passes the settings to the connection's property
+ * sheet.
+ */
 export function TcpipProperties({ form, judge, onOk, onCancel }: TcpipPropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [draft, setDraft] = useState(form);
@@ -59,7 +62,7 @@ export function TcpipProperties({ form, judge, onOk, onCancel }: TcpipProperties
         <AdvancedTcpip
           form={draft}
           judge={judge}
-          // The numbers of this sheet may be unfinished; those it opened with are not.
+          // Validate against the original form, because the draft may contain incomplete addresses.
           judgeWins={(server) => judge({ ...form, wins: [server] })}
           onOk={(next) => {
             setDraft(next);

@@ -13,7 +13,10 @@ export interface TeamingProps {
   readonly onClose: () => void;
 }
 
-/** Network Teaming, as the maker of the adapters brings it along: several adapters become one connection, or are taken apart again (W-36). */
+/**
+ * The adapter vendor's teaming utility, which combines adapters into one connection or dissolves a team
+ * (W-36).
+ */
 export function Teaming({ node, rows, commands, onClose }: TeamingProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const teams = rows.filter(({ isTeam }) => isTeam);
@@ -44,7 +47,7 @@ export function Teaming({ node, rows, commands, onClose }: TeamingProps): ReactN
   );
 }
 
-/** The adapters that stand alone, of which those that are ticked become a team. */
+/** Creates a team from the selected standalone adapters. */
 function NewTeam({ node, rows, commands }: Omit<TeamingProps, 'onClose'>): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [chosen, setChosen] = useState<readonly string[]>([]);

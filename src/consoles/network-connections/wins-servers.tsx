@@ -7,12 +7,12 @@ import { canShift, shifted, type WinsList, withEdited, withoutSelected, withServ
 
 export interface WinsServersProps {
   readonly servers: readonly string[];
-  /** What the command would answer to this server. */
+  /** Returns the engine's verdict on a proposed server address. */
   readonly judge: (server: string) => Verdict;
   readonly onChange: (servers: readonly string[]) => void;
 }
 
-/** The WINS servers of a connection in the order of use, with what changes the list. */
+/** Edits a connection's ordered list of WINS servers. */
 export function WinsServers({ servers, judge, onChange }: WinsServersProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [selected, setSelected] = useState<number | null>(servers.length === 0 ? null : 0);
@@ -90,12 +90,12 @@ interface WinsServerProps {
   readonly onClose: () => void;
 }
 
-/** TCP/IP WINS Server: one address, new or changed. */
+/** The dialog for adding or editing a WINS server address. */
 function WinsServer({ server, okText, judge, onOk, onClose }: WinsServerProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [address, setAddress] = useState(server);
   const verdict = judge(address);
-  // Whatever else is wrong with the connection, its own sheets say.
+  // Show only WINS address errors here. The parent sheets report the others.
   const isWrong = !verdict.ok && verdict.reason === 'wins.invalid';
   return (
     <Dialog

@@ -13,13 +13,13 @@ export interface ClusterSheetProps {
   readonly onClose: () => void;
 }
 
-/** Cluster Properties: what all hosts share; addresses and port rules can be changed. */
+/** The NLB Cluster Properties sheet. Only the additional IP addresses and the port rules are editable. */
 export function ClusterSheet({ nlb, commands, onClose }: ClusterSheetProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const before = nlb.moreAddresses ?? [];
   const [rules, setRules] = useState<readonly NlbPortRule[]>(nlb.rules);
   const [moreAddresses, setMoreAddresses] = useState<readonly BoundAddress[]>(before);
-  // A host with rules of its own gets those of the cluster (B-20).
+  // Saving also overwrites any host's mismatched rules with the cluster's rules (B-20).
   const hasRules = rules !== nlb.rules || nlb.hosts.some((host) => host.rules !== undefined);
   const addressesWith = (more: readonly BoundAddress[]): Command => ({
     type: 'setNlbAddresses',

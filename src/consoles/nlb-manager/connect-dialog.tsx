@@ -7,12 +7,12 @@ import { connectTo } from './nlb-form.ts';
 
 export interface ConnectDialogProps {
   readonly world: World;
-  /** The computer is a host: its cluster comes into the tree. */
+  /** Called if the computer is an NLB host, so that its cluster can be added to the tree. */
   readonly onConnected: () => void;
   readonly onClose: () => void;
 }
 
-/** Cluster ▸ Connect to Existing: brings the cluster of a host into view. */
+/** The Connect to Existing dialog, which finds an NLB cluster through one of its hosts. */
 export function ConnectDialog({ world, onConnected, onClose }: ConnectDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-nlb', 'ui']);
   const [host, setHost] = useState('');

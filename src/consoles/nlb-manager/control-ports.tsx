@@ -9,17 +9,17 @@ import { commonRules, type PortsRow, portsCommand } from './host-share.ts';
 
 export interface ControlPortsProps {
   readonly nlb: NlbCluster;
-  /** One host, or all of the cluster. */
+  /** A single host or all hosts in the cluster. */
   readonly hosts: readonly NlbHost[];
-  /** Names of their computers. */
+  /** The computer names of those hosts. */
   readonly nodes: readonly string[];
-  /** What it is about: the host or the cluster. */
+  /** The host or cluster name for the dialog title. */
   readonly name: string;
   readonly commands: Commands;
   readonly onClose: () => void;
 }
 
-/** Control Ports of a host or of the cluster: hosts answer the ports of a rule, or of all, or leave them to the others (B-26). */
+/** Enables, disables or drains one or all port rules on a host or on the whole cluster (B-26). */
 export function ControlPorts({ nlb, hosts, nodes, name, commands, onClose }: ControlPortsProps): ReactNode {
   const { t } = useTranslation(['consoles-nlb', 'ui']);
   const [selected, setSelected] = useState<string | null>(null);

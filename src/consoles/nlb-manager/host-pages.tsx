@@ -9,7 +9,7 @@ interface HostPageProps extends NlbPageProps {
   readonly world: World;
 }
 
-/** Connect: the computer that is to be a host, and which of its connections is balanced. */
+/** The Connect page, which selects the new host and its NLB cluster adapter. */
 export function ConnectPage({ world, fields, change }: HostPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const [isUnknown, setUnknown] = useState(false);
@@ -59,7 +59,7 @@ export function ConnectPage({ world, fields, change }: HostPageProps): ReactNode
 
 const states = ['started', 'stopped', 'suspended'] as const;
 
-/** Host Parameters: the priority of its own (B-11), the address that is its own, and what it does when Windows starts (B-19). */
+/** The Host Parameters page: unique priority (B-11), dedicated IP address and initial host state (B-19). */
 export function HostPage({ world, fields, change }: HostPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const adapter = adaptersOf(world, fields.node).find(({ id }) => id === fields.adapter);

@@ -7,9 +7,9 @@ import { type HostRule, type HostShare, shareCommand } from './host-share.ts';
 import { RuleFields } from './rule-fields.tsx';
 
 export interface HostRuleDialogProps {
-  /** The rule with the part as the sheet has it, not yet in force. */
+  /** The rule with any unsaved host settings. */
   readonly row: HostRule;
-  /** The same as it is in force. */
+  /** The rule as currently saved. */
   readonly before: HostRule;
   readonly node: string;
   readonly commands: Commands;
@@ -17,10 +17,10 @@ export interface HostRuleDialogProps {
   readonly onClose: () => void;
 }
 
-/** Load weight where all hosts stand when Equal is cleared (B-14). */
+/** The load weight to use when the Equal check box is cleared (B-14). */
 const middleLoad = 50;
 
-/** A port rule in the properties of a host: only the load weight or the handling priority is its own (B-13, B-14). */
+/** Edits a port rule for one host. Only the load weight or handling priority is editable (B-13, B-14). */
 export function HostRuleDialog(props: HostRuleDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-nlb', 'ui']);
   const { row, before, node, commands, onOk, onClose } = props;

@@ -1,14 +1,14 @@
 import type { CommandOf, NlbCluster, NlbHost, NlbPortAction, NlbPortRule } from '#domain';
 import { hostPort } from '#domain/selectors';
 
-/** What a host has of its own for a rule (B-13, B-14). */
+/** The per-host settings of a port rule (B-13, B-14). */
 export interface HostShare {
-  /** Load weight; null = Equal. */
+  /** The load weight, or null for Equal. */
   readonly load: number | null;
   readonly handlingPriority: number;
 }
 
-/** A port rule as the properties of a host show it. */
+/** A port rule as displayed in Host Properties. */
 export interface HostRule {
   readonly id: string;
   readonly rule: NlbPortRule;
@@ -16,7 +16,7 @@ export interface HostRule {
   readonly ports: 'enabled' | 'disabled' | 'draining';
 }
 
-/** The rules that a host goes by, each with its own part; its handling priority is that of the host until it is said. */
+/** Lists a host's port rules with its own settings. The handling priority defaults to the host priority. */
 export function hostRules(nlb: NlbCluster, host: NlbHost): readonly HostRule[] {
   return (host.rules ?? nlb.rules).map((rule) => {
     const { load = null, handlingPriority = host.priority, closed = 'enabled' } = hostPort(host, rule);
@@ -24,14 +24,14 @@ export function hostRules(nlb: NlbCluster, host: NlbHost): readonly HostRule[] {
   });
 }
 
-/** A port rule with the state of its ports; `mixed` where the hosts differ. */
+/** A port rule and its state, which is `mixed` if it differs between hosts. */
 export interface PortsRow {
   readonly id: string;
   readonly rule: NlbPortRule;
   readonly ports: HostRule['ports'] | 'mixed';
 }
 
-/** The rules that all of the hosts go by (B-26). */
+/** Lists the port rules that all the given hosts have in common (B-26). */
 export function commonRules(nlb: NlbCluster, hosts: readonly NlbHost[]): readonly PortsRow[] {
   const [first = [], ...others] = hosts.map((host) => hostRules(nlb, host));
   return first.flatMap(({ id, rule, ports }): readonly PortsRow[] => {
@@ -41,7 +41,7 @@ export function commonRules(nlb: NlbCluster, hosts: readonly NlbHost[]): readonl
   });
 }
 
-/** What makes of one share the other; null when they are the same. */
+/** Builds the command that applies changed host settings to a rule, or returns null if nothing changed. */
 export function shareCommand(
   node: string,
   { rule, share }: HostRule,
@@ -59,17 +59,19 @@ export function shareCommand(
   };
 }
 
-/** Why nothing of a rule can be set for one host. */
 export type ShareBar = 'ownRules' | 'ruleDisabled' | 'udpRule';
 
-/** Why a host has no part of its own in a rule: nobody answers, only TCP is balanced in the room, or its rules are not those of the cluster (B-9). */
+/**
+ * Returns why a rule's host settings are read-only, or null. The rule may be disabled or UDP-only (only TCP
+ * is simulated), or the host's rules may differ from the cluster's (B-9).
+ */
 export function shareBarred(host: NlbHost, { rule }: HostRule): ShareBar | null {
   if (host.rules !== undefined) return 'ownRules';
   if (rule.filtering === 'disabled') return 'ruleDisabled';
   return rule.protocol === 'udp' ? 'udpRule' : null;
 }
 
-/** Opens or closes the ports of a rule, or of all (B-26). */
+/** Builds the command that enables, disables or drains a rule, or all rules if `chosen` is null (B-26). */
 export function portsCommand(
   node: string,
   action: NlbPortAction,

@@ -12,7 +12,7 @@ export interface HostSheetProps {
   readonly world: World;
   readonly nlb: NlbCluster;
   readonly host: NlbHost;
-  /** Name of the computer. */
+  /** The host's computer name. */
   readonly node: string;
   readonly commands: Commands;
   readonly onClose: () => void;
@@ -20,7 +20,7 @@ export interface HostSheetProps {
 
 type Shares = Readonly<Record<string, HostShare>>;
 
-/** Host Properties: what the host has of its own; its part in each port rule can be changed (B-13, B-14). */
+/** The Host Properties sheet. Only the per-host port rule settings are editable (B-13, B-14). */
 export function HostSheet({ world, nlb, host, node, commands, onClose }: HostSheetProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const [shares, setShares] = useState<Shares>({});
@@ -71,7 +71,7 @@ export function HostSheet({ world, nlb, host, node, commands, onClose }: HostShe
   );
 }
 
-/** What was chosen when the host was added (B-11, B-19). */
+/** Shows the read-only parameters that were set when the host was added (B-11, B-19). */
 function HostParameters({ world, host }: { readonly world: World; readonly host: NlbHost }): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const nic = world.entities.nic[host.nic];
@@ -94,7 +94,7 @@ function HostParameters({ world, host }: { readonly world: World; readonly host:
   );
 }
 
-/** Port Rules of one host, with the parts that are its own. */
+/** Lists a host's port rules with its load weights and handling priorities. */
 function HostRules(props: {
   readonly host: NlbHost;
   readonly rows: readonly HostRule[];

@@ -2,34 +2,33 @@ import type { BoundAddress, CommandOf, NlbHost, NlbMode, NlbPortRule, Reason, Wo
 import { defaultPortRule, nicsOf, nodeNamed, rows } from '#domain/selectors';
 import { required, requiredValue, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
 
-/** Everything that the wizards ask for. */
+/** The input fields of the New Cluster and Add Host wizards. */
 export interface NlbFields {
   readonly address: string;
   readonly mask: string;
-  /** What the hosts answer to together besides. */
+  /** Additional cluster IP addresses. */
   readonly moreAddresses: readonly BoundAddress[];
   readonly name: string;
   readonly mode: NlbMode;
   readonly rules: readonly NlbPortRule[];
-  /** What was typed for the host. */
+  /** The host name or IP address as typed. */
   readonly host: string;
-  /** The computer that answered to Connect; empty before. */
+  /** The resolved computer name. Empty until Connect succeeds. */
   readonly node: string;
   readonly adapter: string;
   readonly priority: number;
   readonly initialState: NlbHost['initialState'];
-  /** Whether it stays suspended when Windows starts (B-19). */
+  /** Whether a suspended host stays suspended after a restart (B-19). */
   readonly retainSuspended: boolean;
 }
 
-/** Pages of Cluster ▸ New in order. */
+/** The New Cluster wizard's pages, in order. */
 export const clusterPages = ['parameters', 'addresses', 'rules', 'connect', 'host'] as const;
-/** Pages of Add Host To Cluster. */
+/** The Add Host wizard's pages, in order. */
 export const hostPages = ['connect', 'host'] as const;
-/** One of them. */
 export type NlbPage = (typeof clusterPages)[number];
 
-/** The lowest priority that no host has. */
+/** Returns the lowest unused host priority number. */
 export function freePriority(world: World): number {
   const taken = (world.nlb?.hosts ?? []).map(({ priority }) => priority);
   let priority = 1;
@@ -37,7 +36,6 @@ export function freePriority(world: World): number {
   return priority;
 }
 
-/** A wizard as it opens. */
 export function newNlb(world: World, page: NlbPage): WizardState<NlbFields, NlbPage> {
   const fields: NlbFields = {
     address: '',
@@ -56,7 +54,7 @@ export function newNlb(world: World, page: NlbPage): WizardState<NlbFields, NlbP
   return { page, fields };
 }
 
-/** A connection that can be balanced, as the Connect page lists it. */
+/** A network adapter as listed on the Connect page. */
 export interface ListedAdapter {
   readonly id: string;
   readonly name: string;
@@ -64,7 +62,6 @@ export interface ListedAdapter {
   readonly mask: string;
 }
 
-/** The connections of a computer. */
 export function adaptersOf(world: World, name: string): readonly ListedAdapter[] {
   const node = nodeNamed(world, name);
   return node === undefined
@@ -77,14 +74,13 @@ export function adaptersOf(world: World, name: string): readonly ListedAdapter[]
       }));
 }
 
-/** The computer that the typed name or address means; undefined when nobody answers to it. */
+/** Resolves a name or IP address to a computer name, or returns undefined if no computer matches. */
 export function connectTo(world: World, typed: string): string | undefined {
   const byAddress = rows(world, 'nic').find(({ address }) => address !== '' && address === typed.trim());
   const node = byAddress === undefined ? nodeNamed(world, typed.trim()) : world.entities.node[byAddress.node];
   return node?.name;
 }
 
-/** Finish of Cluster ▸ New. */
 export function clusterCommand(fields: NlbFields): CommandOf<'createNlbCluster'> {
   const { address, mask, moreAddresses, mode, rules } = fields;
   const { type: _type, ...host } = hostCommand(fields);
@@ -100,7 +96,6 @@ export function clusterCommand(fields: NlbFields): CommandOf<'createNlbCluster'>
   };
 }
 
-/** Finish of Add Host. */
 export function hostCommand(fields: NlbFields): CommandOf<'addNlbHost'> {
   const { node, adapter, priority, initialState, retainSuspended } = fields;
   const host = { type: 'addNlbHost' as const, node, adapter, priority, initialState };
@@ -133,7 +128,7 @@ function missingOn(page: NlbPage, fields: NlbFields): Reason | null {
   return page === 'connect' && (fields.node === '' || fields.adapter === '') ? notConnected : null;
 }
 
-/** Cluster ▸ New. */
+/** Defines the New Cluster wizard, which submits `createNlbCluster`. */
 export const clusterWizard: WizardSpec<NlbFields, NlbPage> = {
   pagesOf: () => clusterPages,
   commandOf: clusterCommand,
@@ -141,7 +136,7 @@ export const clusterWizard: WizardSpec<NlbFields, NlbPage> = {
   missingOn,
 };
 
-/** Add Host To Cluster. */
+/** Defines the Add Host wizard, which submits `addNlbHost`. */
 export const hostWizard: WizardSpec<NlbFields, NlbPage> = {
   pagesOf: () => hostPages,
   commandOf: hostCommand,

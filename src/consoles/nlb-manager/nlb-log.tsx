@@ -6,21 +6,20 @@ import { currentLanguage, formatClock, translate } from '#i18n';
 import { type ListColumn, ListView } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 
-/** What a host has answered to Query. */
+/** A host's response to the Query command. */
 export interface NlbAnswer {
   readonly at: number;
   readonly node: string;
   readonly status: NlbHostStatus;
 }
 
-/** A line of the manager's log. */
 interface LogRow {
   readonly id: string;
   readonly at: number;
   readonly about: DomainEvent | NlbAnswer;
 }
 
-/** What has happened to load-balanced clusters and what their hosts have answered, the newest first. */
+/** Merges NLB events and Query results into one list, newest first. */
 export function nlbLog({ events }: World, answers: readonly NlbAnswer[]): readonly LogRow[] {
   const told = events.flatMap((event, index): readonly LogRow[] =>
     event.type.startsWith('nlb.') ? [{ id: String(index + 1), at: event.at, about: event }] : [],
@@ -29,12 +28,12 @@ export function nlbLog({ events }: World, answers: readonly NlbAnswer[]): readon
   return [...told, ...heard].toSorted((a, b) => a.at - b.at).toReversed();
 }
 
-/** The pane under tree and list, in which the manager keeps what it has done and heard. */
+/** The log pane at the bottom of NLB Manager. */
 export function NlbLog(props: { readonly world: World; readonly answers: readonly NlbAnswer[] }): ReactNode {
   const { world, answers } = props;
   const { t } = useTranslation('consoles-nlb');
   const { events, startsAtMs } = world;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the log depends on the events and answers alone
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only events and query results affect the log
   const rows = useMemo(() => nlbLog(world, answers), [events, answers]);
   const { tag } = currentLanguage();
   const columns: readonly ListColumn<LogRow>[] = [

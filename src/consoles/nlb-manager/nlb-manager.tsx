@@ -28,11 +28,11 @@ import '../shared/windows-consoles.css';
 
 type Translate = ReturnType<typeof useTranslation<'consoles-nlb'>>['t'];
 
-/** Network Load Balancing Manager: the load-balanced cluster of the room, wherever it is opened (B-1, B-20). */
+/** Network Load Balancing Manager. It manages the same NLB cluster from any server (B-1, B-20). */
 export function NlbManager({ session, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const commands = useCommands(session);
-  const [deed, setDeed] = useState<NlbDeed | null>(null);
+  const [dialog, setDeed] = useState<NlbDeed | null>(null);
   const [selected, setSelected] = useState<string | null>(null);
   const [isRemoved, setRemoved] = useState(false);
   const [answers, setAnswers] = useState<readonly NlbAnswer[]>([]);
@@ -89,7 +89,7 @@ export function NlbManager({ session, world }: ConsoleProps): ReactNode {
         }
       />
       <Deed
-        deed={deed}
+        dialog={dialog}
         world={world}
         commands={commands}
         onShow={() => setRemoved(false)}
@@ -159,7 +159,7 @@ function hostRow(world: World, host: NlbHost): HostRow {
   return { id: host.node, name, host, status, address };
 }
 
-/** How a host is now; what is no host any more says nothing. */
+/** Returns a host's current status, or an empty list if the computer is no longer a host. */
 function answerOf(world: World, node: string): readonly NlbAnswer[] {
   const host = nlbHostNamed(world, node);
   if (world.nlb === undefined || host === undefined) return [];
@@ -186,17 +186,17 @@ function columnsOf(t: Translate): readonly ListColumn<HostRow>[] {
 }
 
 function Deed(props: {
-  readonly deed: NlbDeed | null;
+  readonly dialog: NlbDeed | null;
   readonly world: World;
   readonly commands: Commands;
-  /** Brings the cluster back into view. */
+  /** Restores the cluster to the tree after Remove From View. */
   readonly onShow: () => void;
   readonly onClose: () => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-nlb');
-  const { deed, world, commands, onShow, onClose } = props;
-  if (deed === null) return null;
-  if (deed.kind === 'connect')
+  const { dialog, world, commands, onShow, onClose } = props;
+  if (dialog === null) return null;
+  if (dialog.kind === 'connect')
     return (
       <ConnectDialog
         world={world}
@@ -207,11 +207,11 @@ function Deed(props: {
         onClose={onClose}
       />
     );
-  if (deed.kind === 'deleteCluster' || deed.kind === 'deleteHost') {
+  if (dialog.kind === 'deleteCluster' || dialog.kind === 'deleteHost') {
     const question = world.nlb?.hosts.length === 1 ? 'question.deleteLast' : 'question.delete';
     const [text, command]: readonly [string, Command] =
-      deed.kind === 'deleteHost'
-        ? [t(question, { node: deed.node }), { type: 'deleteNlbHost', node: deed.node }]
+      dialog.kind === 'deleteHost'
+        ? [t(question, { node: dialog.node }), { type: 'deleteNlbHost', node: dialog.node }]
         : [t('question.deleteCluster', { nlb: world.nlb?.name ?? '' }), { type: 'deleteNlbCluster' }];
     return (
       <MessageBox
@@ -228,23 +228,23 @@ function Deed(props: {
       </MessageBox>
     );
   }
-  if (deed.kind === 'hostProperties' || deed.kind === 'controlPorts') {
-    const host = nlbHostNamed(world, deed.node);
+  if (dialog.kind === 'hostProperties' || dialog.kind === 'controlPorts') {
+    const host = nlbHostNamed(world, dialog.node);
     if (world.nlb === undefined || host === undefined) return null;
-    const { node } = deed;
+    const { node } = dialog;
     const props = { nlb: world.nlb, commands, onClose };
-    return deed.kind === 'controlPorts' ? (
+    return dialog.kind === 'controlPorts' ? (
       <ControlPorts {...props} hosts={[host]} nodes={[node]} name={node} />
     ) : (
-      <HostSheet {...{ ...props, world, host, node }} />
+      <HostSheet {...props} world={world} host={host} node={node} />
     );
   }
-  if (deed.kind === 'clusterPorts')
+  if (dialog.kind === 'clusterPorts')
     return <ClusterPorts world={world} commands={commands} onClose={onClose} />;
-  if (deed.kind !== 'properties')
+  if (dialog.kind !== 'properties')
     return (
       <NlbWizard
-        kind={deed.kind === 'newCluster' ? 'cluster' : 'host'}
+        kind={dialog.kind === 'newCluster' ? 'cluster' : 'host'}
         world={world}
         commands={commands}
         onClose={onClose}
@@ -255,7 +255,7 @@ function Deed(props: {
   );
 }
 
-/** Control Ports of all hosts at once. */
+/** The Control Ports dialog for all hosts. */
 function ClusterPorts(props: {
   readonly world: World;
   readonly commands: Commands;

@@ -4,21 +4,21 @@ import type { MenuEntry } from '#ui';
 import { reasonText } from '../shared/reason-text.ts';
 import type { Commands } from '../shared/use-commands.tsx';
 
-/** What a dialog is open for. */
+/** Identifies the open dialog and, where relevant, its host. */
 export type NlbDeed =
   | { readonly kind: 'newCluster' | 'connect' | 'addHost' | 'deleteCluster' | 'properties' | 'clusterPorts' }
   | { readonly kind: 'deleteHost' | 'hostProperties' | 'controlPorts'; readonly node: string };
 
-/** What the menus need. */
+/** The state and callbacks that the menus need. */
 export interface NlbMenus {
   readonly world: World;
   readonly commands: Commands;
   readonly t: (key: MenuKey) => string;
   readonly begin: (deed: NlbDeed) => void;
-  /** Whether the cluster is in the tree of this window. */
+  /** Whether this window's tree shows the cluster. */
   readonly isShown: boolean;
   readonly removeFromView: () => void;
-  /** Asks hosts how they are. */
+  /** Queries the status of the given hosts. */
   readonly ask: (nodes: readonly string[]) => void;
 }
 
@@ -30,7 +30,6 @@ type MenuKey =
   | 'reason.oneCluster'
   | 'reason.chooseHost';
 
-/** The Cluster menu: a new one, or what can be done with the one in the tree. */
 export function clusterEntries(menus: NlbMenus): readonly MenuEntry[] {
   const { world, t, begin, isShown, removeFromView } = menus;
   const isThere = world.nlb !== undefined;
@@ -72,11 +71,11 @@ export function clusterEntries(menus: NlbMenus): readonly MenuEntry[] {
   ];
 }
 
-/** The computers of all hosts. */
+/** Returns the computer names of all NLB hosts. */
 export const hostNames = ({ nlb, entities }: World): readonly string[] =>
   (nlb?.hosts ?? []).map(({ node }) => entities.node[node]?.name ?? '');
 
-/** Query, and what hosts can be told to do; each hears what it can follow. */
+/** Builds the Control Host submenu. Each command is sent only to the hosts that would accept it. */
 function controlEntries({ commands, t, ask }: NlbMenus, nodes: readonly string[]): readonly MenuEntry[] {
   const query = { id: 'query', label: t('control.query'), onAction: () => ask(nodes) };
   const orders = nlbActions.map((action): MenuEntry => {
@@ -95,7 +94,7 @@ function controlEntries({ commands, t, ask }: NlbMenus, nodes: readonly string[]
   return [query, ...orders];
 }
 
-/** Control Host, Control Ports, Delete Host and Properties; without a host chosen they say so. */
+/** Builds the Host menu. Its items are disabled if no host is selected. */
 export function hostEntries(menus: NlbMenus, node: string | null): readonly MenuEntry[] {
   const { t, begin } = menus;
   const none = { isDisabled: node === null, reason: t('reason.chooseHost') };

@@ -10,14 +10,14 @@ import { AddressesPage, ParametersPage } from './parameters-page.tsx';
 import { PortRules } from './port-rules.tsx';
 
 export interface NlbWizardProps {
-  /** A new cluster with its first host, or one more host. */
+  /** Whether to create a cluster with its first host or add a host to the existing cluster. */
   readonly kind: 'cluster' | 'host';
   readonly world: World;
   readonly commands: Commands;
   readonly onClose: () => void;
 }
 
-/** Cluster ▸ New and Cluster ▸ Add Host of Network Load Balancing Manager; each ends in one command. */
+/** NLB Manager's New Cluster or Add Host wizard. */
 export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const spec = kind === 'cluster' ? clusterWizard : hostWizard;

@@ -5,7 +5,7 @@ import { GroupBox, IpAddressField, RadioGroup, TextField } from '#ui';
 import { AddressList } from '../shared/address-list.tsx';
 import type { NlbFields } from './nlb-form.ts';
 
-/** What a page of the wizards gets. */
+/** Props shared by the NLB wizard pages. */
 export interface NlbPageProps {
   readonly fields: NlbFields;
   readonly change: (patch: Partial<NlbFields>) => void;
@@ -13,7 +13,7 @@ export interface NlbPageProps {
 
 const modes = ['unicast', 'multicast', 'igmp'] as const satisfies readonly NlbMode[];
 
-/** Cluster Parameters: the address of all together, their full Internet name, and how they share it on the wire (B-18). */
+/** The Cluster Parameters page: cluster IP address, full Internet name and operation mode (B-18). */
 export function ParametersPage({ fields, change }: NlbPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   return (
@@ -55,14 +55,14 @@ export function ParametersPage({ fields, change }: NlbPageProps): ReactNode {
 }
 
 export interface AddressesPageProps {
-  /** The first address, which belongs to the parameters of the cluster. */
+  /** The primary cluster IP address, which is set on the Cluster Parameters page. */
   readonly first: BoundAddress;
   readonly moreAddresses: readonly BoundAddress[];
   readonly judge: (moreAddresses: readonly BoundAddress[]) => Verdict;
   readonly onChange: (moreAddresses: readonly BoundAddress[]) => void;
 }
 
-/** Cluster IP Addresses: all that the hosts answer to together. */
+/** The Cluster IP Addresses page, which lists the addresses that all hosts share. */
 export function AddressesPage({ first, moreAddresses, judge, onChange }: AddressesPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   return (

@@ -12,7 +12,7 @@ export interface PortRulesProps {
 
 type Editing = { readonly index: number | null; readonly rule: NlbPortRule };
 
-/** Port Rules: a list with Add, Edit and Remove, the same for all hosts (B-13, B-20). */
+/** Edits the list of port rules, which is the same for all hosts (B-13, B-20). */
 export function PortRules({ rules, onChange }: PortRulesProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const [selected, setSelected] = useState<string | null>(null);
@@ -66,13 +66,13 @@ export function PortRules({ rules, onChange }: PortRulesProps): ReactNode {
   );
 }
 
-/** A rule with a name for its row. */
+/** A port rule with a list row ID. */
 export interface ListedRule {
   readonly id: string;
   readonly rule: NlbPortRule;
 }
 
-/** Columns for what all hosts share; the affinity comes last. */
+/** Returns the columns for cluster-wide rule settings. Callers rely on Affinity being last. */
 export function ruleColumns(
   t: ReturnType<typeof useTranslation<'consoles-nlb'>>['t'],
 ): readonly ListColumn<ListedRule>[] {

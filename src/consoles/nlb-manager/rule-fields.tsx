@@ -5,7 +5,7 @@ import { NumberField, RadioGroup, Select } from '#ui';
 
 export interface RuleFieldsProps {
   readonly rule: NlbPortRule;
-  /** Without it the fields only show what all hosts share. */
+  /** If omitted, the fields are read-only. */
   readonly onChange?: (patch: Partial<NlbPortRule>) => void;
 }
 

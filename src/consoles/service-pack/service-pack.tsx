@@ -13,12 +13,15 @@ import '../shared/windows-consoles.css';
 
 type Page = 'welcome' | 'select' | 'progress' | 'completing';
 
-/** The newest of the CDs that the computer lacks; that of the room's newest one where it has them all. */
+/** Returns the latest service pack that is available in the level. */
 function proposedPack({ servicePacks = [] }: World): Pack {
   return servicePacks.includes(2) ? 2 : 1;
 }
 
-/** Service Pack Setup of one server (E-76). Closing the window does not stop a run; Windows works with the new files after a restart. */
+/**
+ * The Service Pack Setup wizard (E-76). Installation continues if the window is closed and takes effect after
+ * a restart.
+ */
 export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);

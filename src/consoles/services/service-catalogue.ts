@@ -1,40 +1,41 @@
 import type { ComputerNode, WindowsComponent } from '#domain';
 import { canCluster, hasInternetServices } from '#domain/selectors';
 
-/** What decides whether a service runs, and who may start and stop it. */
+/** Determines when a service runs and how it can be started or stopped. */
 export type ServiceRule =
-  /** Runs as long as Windows does; stopping it has no counterpart in the room. */
+  /** Runs whenever Windows is running. Stopping it is not simulated. */
   | { readonly kind: 'windows' }
-  /** Windows itself refuses to stop it. */
+  /** A critical service that Windows does not allow users to stop. */
   | { readonly kind: 'vital' }
-  /** Runs as long as Windows does, on computers that are in a domain. */
+  /** Runs whenever Windows is running on a domain member. */
   | { readonly kind: 'domain' }
-  /** The Cluster service: the engine's own machine. */
+  /** The Cluster service, whose state comes from the engine's state machine. */
   | { readonly kind: 'cluster' }
-  /** Runs where a resource of this type is online (E-6); `outside` is how it starts on a computer outside a cluster. */
+  /**
+   * Runs on the node where a resource of this type is online (E-6). `outside` is its startup type on a
+   * nonclustered computer.
+   */
   | { readonly kind: 'resource'; readonly resourceType: string; readonly outside: StartType }
-  /** Installed, and started by nobody. */
+  /** Installed but never started. */
   | { readonly kind: 'idle'; readonly startType: StartType };
 
-/** Start type of a service. */
 export type StartType = 'automatic' | 'manual' | 'disabled';
 
-/** The account that a service logs on with; `cluster` is the one that the New Server Cluster wizard was given. */
+/** A service's logon account. `cluster` is the account specified in the New Server Cluster wizard. */
 export type LogOn = 'localSystem' | 'networkService' | 'localService' | 'cluster';
 
-/** What a computer must have for a service to be installed on it. */
+/** The edition or component that a computer needs for a service to be installed. */
 export type Needs = 'nothing' | 'clusterEdition' | 'webServer' | 'www' | 'smtp' | 'nntp' | 'exchange';
 
-/** One service as the console knows it. */
 export interface ServiceEntry {
-  /** The name that `net start` takes. */
+  /** The service name, as used by `net start`. */
   readonly name: string;
   readonly needs: Needs;
   readonly rule: ServiceRule;
   readonly logOn: LogOn;
-  /** Program, below `%SystemRoot%` or, of Exchange, below the folder that Setup was given. */
+  /** The executable, relative to `%SystemRoot%` or, for Exchange services, to Exchange's bin folder. */
   readonly program: string;
-  /** Ids of the services that must run first. */
+  /** The IDs of the services that must start first. */
   readonly dependsOn: readonly string[];
 }
 
@@ -49,9 +50,9 @@ const resource = (resourceType: string, outside: StartType = 'manual') =>
   ({ kind: 'resource', resourceType, outside }) as const;
 
 /**
- * Every service that the console lists. Exchange Setup leaves the services of a clustered server to the cluster: they are
- * manual and run where their resource is online (E-6); POP3 and IMAP4 are disabled (E-23). Start types and accounts that
- * no document names are [SIM].
+ * All services that the console can list. On a cluster node, the Exchange services are set to Manual and run
+ * where their resources are online (E-6). POP3 and IMAP4 are disabled (E-23). Undocumented startup types and
+ * accounts are simulator assumptions [SIM].
  */
 export const serviceCatalogue = {
   cluster: {
@@ -177,7 +178,7 @@ export const serviceCatalogue = {
   },
 } as const satisfies Readonly<Record<string, ServiceEntry>>;
 
-/** Id of a service; also the key of its texts. */
+/** A service's ID, which is also its translation key. */
 export type ServiceId = keyof typeof serviceCatalogue;
 
 const has = (component: WindowsComponent) => (node: ComputerNode) =>
@@ -198,7 +199,7 @@ export function installedServices(node: ComputerNode): readonly ServiceId[] {
   return (Object.keys(serviceCatalogue) as ServiceId[]).filter((id) => isThere[entryOf(id).needs](node));
 }
 
-/** A service's entry with the widest type. */
+/** Returns a catalog entry, widened from its literal type to `ServiceEntry`. */
 export function entryOf(id: ServiceId): ServiceEntry {
   return serviceCatalogue[id];
 }

@@ -1,17 +1,18 @@
 import type { Command, Verdict } from '#domain';
 import { type ServiceRow, startCommand, stopCommand, type Untouchable } from './service-rows.ts';
 
-/** The two things that the simulation lets one do to a service. */
 export type ServiceDeed = 'start' | 'stop';
 
-/** Whether a deed is open, and what stands against it: the engine's answer, or a text of this console by its key. */
+/** Whether a service action is available (`isOpen`). If not, holds the engine's verdict or a message key. */
 export type ServiceControl =
   | { readonly isOpen: true; readonly command: Command }
   | { readonly isOpen: false; readonly verdict: Verdict }
   | { readonly isOpen: false; readonly key: `reason.${'alreadyStarted' | 'notStarted'}` }
   | { readonly isOpen: false; readonly key: `untouchable.${Untouchable}` };
 
-/** Start or Stop of one service: asks the engine where it has a command, and says why it has none where it has not. */
+/**
+ * Checks whether a service can be started or stopped. The engine decides for the services that it simulates.
+ */
 export function serviceControl(
   row: ServiceRow,
   deed: ServiceDeed,

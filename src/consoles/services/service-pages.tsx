@@ -7,7 +7,7 @@ import { logOnText } from './service-texts.ts';
 
 const MINUTE_MS = 60_000;
 
-/** Under which account the service runs; set by wizards, shown here. */
+/** The read-only Log On tab, which shows the account that the service runs under. */
 export function LogOnPage({ row }: { row: ServiceRow }): ReactNode {
   const { t } = useTranslation('consoles-services');
   const isSystem = row.logOn === 'localSystem';
@@ -33,7 +33,10 @@ export function LogOnPage({ row }: { row: ServiceRow }): ReactNode {
 
 const failures = ['first', 'second', 'later'] as const;
 
-/** What Windows does when the service fails: for the Cluster service it starts it again (N-23), for all others nothing. */
+/**
+ * The Recovery tab. Windows restarts the Cluster service after a failure (N-23) but takes no action for other
+ * services.
+ */
 export function RecoveryPage({ row, restartMs }: { row: ServiceRow; restartMs: number }): ReactNode {
   const { t } = useTranslation('consoles-services');
   const restarts = row.untouchable === null && row.startType !== 'disabled';
@@ -71,7 +74,7 @@ export function RecoveryPage({ row, restartMs }: { row: ServiceRow; restartMs: n
   );
 }
 
-/** Which services must run for this one, and which need it. */
+/** The Dependencies tab, which lists the service's dependencies and dependents. */
 export function DependenciesPage({ row }: { row: ServiceRow }): ReactNode {
   const { t } = useTranslation('consoles-services');
   const list = (label: string, ids: readonly ServiceId[]) => (

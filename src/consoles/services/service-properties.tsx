@@ -10,16 +10,19 @@ import { controlReason } from './service-texts.ts';
 
 export interface ServicePropertiesProps {
   readonly row: ServiceRow;
-  /** All services of the computer, for the names of those that depend on each other. */
+  /** All services on the computer. */
   readonly rows: readonly ServiceRow[];
   readonly node: string;
-  /** After how long Windows starts the Cluster service again (N-23), in ms. */
+  /** The delay in ms before Windows restarts a failed Cluster service (N-23). */
   readonly restartMs: number;
   readonly commands: Commands;
   readonly onClose: () => void;
 }
 
-/** The sheet of one service. Start and Stop act at once, as they do in Windows; a start type that is an administrator's business with OK or Apply (E-23). */
+/**
+ * A service's property sheet. As in Windows, Start and Stop take effect immediately, while a startup type
+ * change requires OK or Apply (E-23).
+ */
 export function ServiceProperties(props: ServicePropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const { row, node, commands, onClose } = props;

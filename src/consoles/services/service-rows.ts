@@ -11,13 +11,12 @@ import {
   serviceCatalogue,
 } from './service-catalogue.ts';
 
-/** What the column Status says; `stopped` is an empty cell, as Windows has it. */
+/** A value in the Status column. As in Windows, `stopped` is displayed as an empty cell. */
 export type ServiceStatus = 'started' | 'starting' | 'stopping' | 'stopped';
 
-/** Why a service cannot be touched here, by the key of its text. */
+/** The reason that a service cannot be started or stopped in this console, as a translation key. */
 export type Untouchable = 'vital' | 'clustered' | 'disabled' | 'notSimulated';
 
-/** One line of Services. */
 export interface ServiceRow {
   readonly id: ServiceId;
   readonly name: string;
@@ -26,11 +25,11 @@ export interface ServiceRow {
   readonly logOn: Exclude<LogOn, 'cluster'> | { readonly account: string };
   readonly program: string;
   readonly dependsOn: readonly ServiceId[];
-  /** Ids of the installed services that need this one. */
+  /** The IDs of the installed services that depend on this one. */
   readonly neededBy: readonly ServiceId[];
-  /** The name under which the start type can be set; null = nobody changes it here. */
+  /** The service name to pass to `setServiceStartType`, or null if the startup type is read-only. */
   readonly settable: ProtocolService | null;
-  /** Null = start and stop are commands of the engine. */
+  /** Null if the service can be started and stopped with engine commands. */
   readonly untouchable: Untouchable | null;
 }
 
@@ -108,20 +107,22 @@ const behaviours: { readonly [K in RuleKind]: Behaviour<K> } = {
   },
 };
 
-/** The services of a computer as they are now, in the order of their ids; the console sorts by name. */
+/** Lists a computer's services and their current states in catalog order. The console sorts them by name. */
 export function serviceRows(world: World, node: ComputerNode): readonly ServiceRow[] {
   const installed = installedServices(node);
   return installed.map((id) => serviceRow(world, node, id, installed));
 }
 
-/** The command that starts a service; null for all that the engine has no command for. Start parameters go along (Q-40 to Q-43). */
+/**
+ * Builds the start command with its start parameters (Q-40 to Q-43). Returns null for unsimulated services.
+ */
 export function startCommand(id: ServiceId, node: string, parameters: string): Command | null {
   if (entryOf(id).rule.kind !== 'cluster') return null;
   const switches = parameters.trim();
   return { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
 }
 
-/** The command that stops a service; null for all that the engine has no command for. */
+/** Builds the stop command. Returns null for unsimulated services. */
 export function stopCommand(id: ServiceId, node: string): Command | null {
   return entryOf(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
 }
@@ -147,7 +148,7 @@ function serviceRow(
   };
 }
 
-/** POP3 and IMAP4 are the services whose start type somebody has to change (E-23). */
+/** Whether the service is POP3 or IMAP4, whose startup type the administrator must change (E-23). */
 function isProtocolService(name: string): name is ProtocolService {
   return (protocolServices as readonly string[]).includes(name);
 }
@@ -165,13 +166,13 @@ function behaviourOf<K extends RuleKind>(
   };
 }
 
-/** A service of Exchange is the cluster's from Setup on; DTC from the moment the computer is a node. */
+/** Whether the cluster manages the service. It manages DTC on any node, and Exchange services after Setup. */
 function isClustered(rule: RuleOf<'resource'>, node: ComputerNode): boolean {
   if (rule.resourceType.startsWith('Microsoft ')) return node.clusterMember && node.exchange !== null;
   return node.clusterMember;
 }
 
-/** The best state of any such resource that this node's Cluster service runs. */
+/** Returns the most active status among this node's resources of the given type. */
 function resourceStatusOn(world: World, node: ComputerNode, resourceType: string): ServiceStatus {
   if (!isActive(world, node.id)) return 'stopped';
   const found = rows(world, 'resource')
@@ -182,7 +183,7 @@ function resourceStatusOn(world: World, node: ComputerNode, resourceType: string
   return order.find((status) => found.includes(status)) ?? 'stopped';
 }
 
-/** Windows brings the service along; the wizard sets it to Automatic, and it is Disabled until then and after eviction. */
+/** The Cluster service is Disabled until the wizard sets it to Automatic, and again after eviction. */
 function clusterStartType(node: ComputerNode): StartType {
   if (!node.clusterMember) return 'disabled';
   return node.serviceAutomatic ? 'automatic' : 'manual';

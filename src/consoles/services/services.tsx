@@ -19,7 +19,7 @@ import { type ServiceRow, serviceRows } from './service-rows.ts';
 import { controlReason, logOnText, type ServiceText, statusText } from './service-texts.ts';
 import '../shared/windows-consoles.css';
 
-/** Services of one server: what runs on it, under which account, and who starts it (E-6). */
+/** The Services console, which shows each service's status, startup type and logon account (E-6). */
 export function Services({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const commands = useCommands(session);
@@ -102,7 +102,7 @@ function serviceMenu(
   ];
 }
 
-/** The same items while no service is selected: grey, so that the menu keeps its shape. */
+/** Returns the same items disabled, so that the menu layout does not change when nothing is selected. */
 function emptyMenu(t: ServiceText): readonly MenuEntry[] {
   const grey = (id: ServiceDeed | 'pause' | 'resume' | 'restart' | 'properties'): MenuEntry => ({
     id,
@@ -122,7 +122,7 @@ function emptyMenu(t: ServiceText): readonly MenuEntry[] {
 
 const toolIcons = { start: 'play', stop: 'halt', properties: 'properties' } as const;
 
-/** The tool bar is the menu's most used items. */
+/** Builds the toolbar from the most common menu items. */
 function toolsOf(menu: readonly MenuEntry[]): readonly ToolBarItem[] {
   return menu.flatMap((entry): readonly ToolBarItem[] => {
     if ('kind' in entry || !Object.hasOwn(toolIcons, entry.id)) return [];

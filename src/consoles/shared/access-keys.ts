@@ -1,4 +1,7 @@
-/** A letter for each menu of a bar: its first one that is no other menu's, since Aktion and Ansicht both begin with A. */
+/**
+ * Assigns each menu the first letter of its label that no other menu uses. Initials can collide, as with the
+ * German Aktion and Ansicht.
+ */
 export function accessKeys(labels: readonly string[]): readonly string[] {
   const initials = labels.map((label) => label.charAt(0).toLowerCase());
   const taken: string[] = [];

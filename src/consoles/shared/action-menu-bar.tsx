@@ -7,20 +7,19 @@ export interface ActionMenuBarProps {
   readonly id: string;
   readonly label: string;
   readonly exitLabel: string;
-  /** What can be done to what is chosen; Refresh and Exit follow below lines. */
+  /** The commands for the current selection. Refresh and Exit are appended after separators. */
   readonly entries: readonly MenuEntry[];
-  /** Menus to the right of it. */
+  /** Additional menus to the right of the Action menu. */
   readonly others?: readonly OtherMenu[];
 }
 
-/** A menu beside the deeds. */
 export interface OtherMenu {
   readonly id: string;
   readonly label: string;
   readonly entries: readonly MenuEntry[];
 }
 
-/** The menu bar of a console with one menu of deeds, Refresh and Exit, and what few menus stand beside it. */
+/** A console's menu bar, with an Action menu and any additional menus. */
 export function ActionMenuBar({ id, label, exitLabel, entries, others = [] }: ActionMenuBarProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const close = useCloseWindow();

@@ -8,16 +8,16 @@ import { reasonText } from './reason-text.ts';
 export interface AddressListProps {
   readonly label: string;
   readonly addresses: readonly BoundAddress[];
-  /** What the command would answer to these addresses. */
+  /** Returns the engine's verdict on a proposed address list. */
   readonly judge: (addresses: readonly BoundAddress[]) => Verdict;
   readonly onChange: (addresses: readonly BoundAddress[]) => void;
-  /** Why nothing can be changed at all. */
+  /** If set, the list is read-only and this text explains why. */
   readonly blocked?: string | undefined;
-  /** Why the first address is not changed here. */
+  /** If set, the first address is read-only and this text explains why. */
   readonly firstBlocked?: string;
 }
 
-/** Addresses with their masks, and Add, Edit and Remove below them. */
+/** A list of IP addresses and subnet masks with Add, Edit and Remove buttons. */
 export function AddressList(props: AddressListProps): ReactNode {
   const { label, addresses, judge, onChange, blocked } = props;
   const { t } = useTranslation('consoles-windows');
@@ -78,19 +78,19 @@ export function AddressList(props: AddressListProps): ReactNode {
 }
 
 interface AddressDialogProps {
-  /** Undefined for a new one. */
+  /** The address being edited, or undefined when adding one. */
   readonly before: BoundAddress | undefined;
   readonly judge: (bound: BoundAddress) => Verdict;
   readonly onOk: (bound: BoundAddress) => void;
   readonly onClose: () => void;
 }
 
-/** TCP/IP Address: one address with its mask, new or changed. */
+/** The TCP/IP Address dialog, which adds or edits an address and its subnet mask. */
 function AddressDialog({ before, judge, onOk, onClose }: AddressDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [bound, setBound] = useState<BoundAddress>(before ?? { address: '', mask: '' });
   const verdict = judge(bound);
-  // Whatever else is wrong with the settings, their own page says.
+  // Show only address and mask errors here. The parent page reports the others.
   const isWrong = !verdict.ok && /^(address|mask)\./.test(verdict.reason);
   const why = isWrong ? reasonText(verdict) : undefined;
   const isTouched = bound.address !== (before?.address ?? '');

@@ -1,8 +1,8 @@
 const DAY_MS = 86_400_000;
-/** The Monday before every level, in the product's own years, so that the weekday agrees with the top bar. */
+/** Day 0 of the simulated calendar. It is a Monday in the product's era, so weekdays match the top bar. */
 const DAY_ZERO = Date.UTC(2005, 2, 7);
 
-/** The date of an instant in the language's own short form; both arguments in ms. */
+/** Formats a simulated time as a localized short date. Both time arguments are in ms. */
 export function formatDate(startsAtMs: number, at: number, languageTag: string): string {
   const day = Math.floor((startsAtMs + at) / DAY_MS);
   return new Intl.DateTimeFormat(languageTag, { dateStyle: 'short', timeZone: 'UTC' }).format(
@@ -10,7 +10,7 @@ export function formatDate(startsAtMs: number, at: number, languageTag: string):
   );
 }
 
-/** Date and time of an instant as log files have it in every language, `2005/03/14-09:35:55.123`; both arguments in ms. */
+/** Formats a locale-independent log timestamp such as `2005/03/14-09:35:55.123`. Both arguments are in ms. */
 export function formatStamp(startsAtMs: number, at: number): string {
   const iso = new Date(DAY_ZERO + startsAtMs + at).toISOString();
   return iso.slice(0, 23).replaceAll('-', '/').replace('T', '-');

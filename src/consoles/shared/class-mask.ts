@@ -1,4 +1,6 @@
-/** The mask of the address's class (A, B, C); empty when the address has none. */
+/**
+ * Returns the default subnet mask for a class A, B or C address, or an empty string for any other address.
+ */
 export function classMask(address: string): string {
   const first = Number.parseInt(address, 10);
   if (Number.isNaN(first) || first < 1 || first > 223 || first === 127) return '';

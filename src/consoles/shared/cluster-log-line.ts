@@ -3,7 +3,7 @@ import type { ClusterLogLine } from '#domain/selectors';
 import { translate } from '#i18n';
 import { formatStamp } from './calendar.ts';
 
-/** A line as the file has it: `00000a2c.00000b10::2005/03/14-09:35:55.123 WARN [NM] text`. */
+/** Formats a cluster log line, such as `00000a2c.00000b10::2005/03/14-09:35:55.123 WARN [NM] text`. */
 export function lineText(line: ClusterLogLine, startsAtMs: number): string {
   const numbers = [line.process, line.thread].map((number) => number.toString(16).padStart(8, '0'));
   const source = line.resource === undefined ? `[${line.component}]` : `${line.resource}:`;

@@ -2,12 +2,12 @@ import type { World } from '#domain';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
 
-/** What every console gets from the desktop that it runs on. */
+/** The props that the desktop passes to every console. */
 export interface ConsoleProps {
   readonly session: Session;
-  /** Name of the server whose desktop this is. */
+  /** The name of the server that the console runs on. */
   readonly node: string;
-  /** The world of the newest frame. */
+  /** The simulation state from the latest frame. */
   readonly world: World;
   /** Opens another console on the same desktop, or brings it to the front. */
   readonly openConsole: (id: ConsoleId) => void;

@@ -1,10 +1,9 @@
 import type { ReactNode } from 'react';
 import { GroupBox } from '#ui';
 
-/** Names with their values. */
 export type FactLines = readonly (readonly [name: string, value: string])[];
 
-/** Names and values that cannot be changed where they stand; `className` says how they are set. */
+/** A read-only list of labels and values. `className` controls the layout. */
 export function FactList(props: { readonly className: string; readonly facts: FactLines }): ReactNode {
   return (
     <dl className={props.className}>
@@ -18,7 +17,7 @@ export function FactList(props: { readonly className: string; readonly facts: Fa
   );
 }
 
-/** The same in a box with a heading. */
+/** A `PropertyList` inside a labeled group box. */
 export function FactGroup({
   label,
   ...list

@@ -5,18 +5,21 @@ import type { Search } from './find-in.ts';
 
 export interface FindDialogProps {
   readonly title: string;
-  /** What is looked through. */
+  /** A hint that describes which text is searched. */
   readonly help: string;
-  /** Said when nothing was found. */
+  /** The message to show if there is no match. */
   readonly nothing: string;
   readonly search: Search;
   readonly onSearch: (search: Search) => void;
-  /** Selects the next hit; the name of what was found, or null. */
+  /** Selects the next match and returns its label, or null if there is none. */
   readonly onFind: (search: Search) => string | null;
   readonly onClose: () => void;
 }
 
-/** Looks for words in the list, up or down from the line that is selected. Stays open, so that one can go from hit to hit. */
+/**
+ * Searches a list up or down from the selected row. The dialog stays open so that the user can find more
+ * matches.
+ */
 export function FindDialog(props: FindDialogProps): ReactNode {
   const { search, onSearch, onFind, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);

@@ -1,15 +1,15 @@
-/** Up or down a list as it is shown: `previous` is one line up. */
+/** A direction in display order: `previous` is up and `next` is down. */
 export type Direction = 'previous' | 'next';
 
-/** What was looked for last; F3 goes on with it. */
+/** The search text (`wanted`) and direction. F3 repeats the last search. */
 export interface Search {
   readonly wanted: string;
   readonly direction: Direction;
 }
 
 /**
- * The next thing in this direction whose text holds what is looked for, whatever the case of its letters. The search begins
- * beside the one with the id, or at the end of the list that lies ahead; null when there is none left.
+ * Returns the next item that contains the search text, ignoring case, or null if there is none. The search
+ * starts next to `fromId`, or covers the whole list if that item is not found. It does not wrap around.
  */
 export function findIn<T extends { readonly id: string }>(
   list: readonly T[],

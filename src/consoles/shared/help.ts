@@ -2,19 +2,19 @@ import { createContext, use, useEffect } from 'react';
 import type { ConsoleId } from '#levels';
 import type { ClusterObject } from '../cluster-administrator/model/cluster-object.ts';
 
-/** What somebody wants help with. An event is its source and number. */
+/** A context-sensitive help topic. For an event, `id` consists of the source and the event ID. */
 export type HelpTopic =
   | { readonly kind: 'console'; readonly id: ConsoleId }
   | { readonly kind: 'clusterObject'; readonly id: ClusterObject['kind'] }
   | { readonly kind: 'event'; readonly id: string };
 
-/** Opens the help; undefined where there is none, as in an exam. */
+/** Provides the callback that opens help. It is undefined when help is unavailable, as in an exam. */
 export const HelpContext = createContext<((topic: HelpTopic) => void) | undefined>(undefined);
 
-/** What the consoles of one desktop are showing, where that is more exact than the console itself. */
+/** The current help topic of each console on a desktop, if it is more specific than the console's own. */
 export const TopicsContext = createContext<Map<ConsoleId, HelpTopic> | null>(null);
 
-/** Says what F1 in a console is about at the moment. */
+/** Sets the topic that F1 opens in a console while the calling component is mounted. */
 export function useHelpTopic(id: ConsoleId, topic: HelpTopic): void {
   const topics = use(TopicsContext);
   useEffect(() => {

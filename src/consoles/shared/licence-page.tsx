@@ -7,7 +7,10 @@ import { reasonText, warningTexts } from './reason-text.ts';
 import type { Commands } from './use-commands.tsx';
 import { WarningList } from './warning-list.tsx';
 
-/** The page on which the installer and the licence wizard of GOexchange ask for the virtual server (GX-43), and its command. */
+/**
+ * Returns the virtual server selection page and its command, shared by GOexchange Setup and the license
+ * wizard (GX-43).
+ */
 export function useLicencePage(
   type: 'installGoExchange' | 'licenseGoExchange',
   world: World,
@@ -55,7 +58,7 @@ export function useLicencePage(
   return { page, command };
 }
 
-/** What the engine warns of, or why it refuses, under the fields that it is about. */
+/** Shows the engine's warnings or rejection reason below a form. */
 export function VerdictNotes({ verdict }: { readonly verdict: Verdict }): ReactNode {
   return (
     <>

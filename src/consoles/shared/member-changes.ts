@@ -1,10 +1,13 @@
 import type { Command } from '#domain';
 import type { Commands } from './use-commands.tsx';
 
-/** What puts a name on a list, or takes it off. */
+/** Builds the command that adds a member to a list or removes one. */
 export type MemberCommand = (name: string, isIn: boolean) => Command;
 
-/** The commands that lead from one list to the other; who comes in does so first, since some lists must not become empty. */
+/**
+ * Returns the commands that turn `before` into `after`. Additions come first because some lists must not be
+ * empty.
+ */
 export function memberChanges(
   before: readonly string[],
   after: readonly string[],
@@ -15,7 +18,7 @@ export function memberChanges(
   return [...joined.map((name) => commandOf(name, true)), ...left.map((name) => commandOf(name, false))];
 }
 
-/** Sends the changes one after the other, up to one that is refused; whether all of them were allowed. */
+/** Submits commands in order, stopping at the first rejection. Returns whether all were accepted. */
 export function sendChanges(commands: Commands, changes: readonly Command[]): boolean {
   return changes.every((command) => commands.submit(command).ok);
 }

@@ -7,22 +7,22 @@ import type { Commands } from './use-commands.tsx';
 
 export interface MemberEditorProps {
   readonly label: string;
-  /** As they are in the world. */
+  /** The saved members. */
   readonly before: readonly string[];
-  /** As OK will make them. */
+  /** The members including unsaved edits. */
   readonly members: readonly string[];
   readonly onChange: (members: readonly string[]) => void;
-  /** What is proposed; another name can be typed. */
+  /** Suggested names. The user can also type a different name. */
   readonly choices: readonly string[];
-  /** The name in the form that the lists keep. */
+  /** Converts a typed name to its stored form. */
   readonly nameOf: (typed: string) => string;
-  /** How a name is shown. */
+  /** Formats a stored name for display. */
   readonly shown: (name: string) => string;
   readonly commandOf: MemberCommand;
   readonly commands: Commands;
 }
 
-/** A list of accounts and groups with Add and Remove, for property sheets; nothing is sent before OK or Apply. */
+/** Edits a list of accounts and groups on a property sheet. Changes are submitted only on OK or Apply. */
 export function MemberEditor(props: MemberEditorProps): ReactNode {
   const { label, before, members, onChange, shown, commandOf, commands } = props;
   const { t } = useTranslation('consoles-windows');
@@ -75,7 +75,7 @@ interface SelectMemberProps extends MemberEditorProps {
   readonly onChoose: (name: string) => void;
 }
 
-/** Select Users or Groups: one name, looked up when OK is chosen. */
+/** The Select Users or Groups dialog. It validates a single name when the user clicks OK. */
 function SelectMember(props: SelectMemberProps): ReactNode {
   const { before, members, choices, nameOf, shown, commandOf, commands, onClose, onChoose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
@@ -84,7 +84,7 @@ function SelectMember(props: SelectMemberProps): ReactNode {
   const title = t('members.select');
   const send = () => {
     const name = nameOf(typed);
-    // A name that was only removed on this sheet may come back without a question.
+    // A member whose removal has not been saved can be added back without validation.
     const verdict = before.includes(name) ? null : commands.query(commandOf(name, true));
     if (typed.trim() === '') setProblem(t('members.nameMissing'));
     else if (members.includes(name)) setProblem(t('members.already', { name: shown(name) }));

@@ -9,18 +9,21 @@ import {
 } from '#domain/selectors';
 import { translate } from '#i18n';
 
-/** Everything of the domain that can stand on a list of rights or roles: accounts, then groups. */
+/** Lists the domain principals that can be granted rights or roles: accounts first, then groups. */
 export function domainPrincipals(world: World): readonly string[] {
   return [...accounts(world).map(({ name }) => name), ...domainGroups];
 }
 
-/** An account or group as the lists write it: the computer's own group alone, what is of the domain with that in front. */
+/**
+ * Formats an account or group for display. Domain principals get a domain prefix, and the local group does
+ * not.
+ */
 export function shownPrincipal(world: World, name: string): string {
   const shown = ownName(name, translate);
   return name === localAdministratorsGroup ? shown : qualifiedName(world, shown);
 }
 
-/** The name that commands keep of what was typed. */
+/** Converts a typed account or group name to the form that commands store. */
 export function typedPrincipal(world: World, typed: string): string {
   return keptName(principalName(world, typed), translate);
 }

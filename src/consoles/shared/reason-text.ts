@@ -2,17 +2,17 @@ import { describeReason } from '#content';
 import type { Reason, Verdict } from '#domain';
 import { translate } from '#i18n';
 
-/** The text of one reason in the product's terms and the language in use. */
+/** Formats a rejection or warning reason in the current language. */
 export function textOfReason(reason: Reason): string {
   return describeReason(reason, translate);
 }
 
-/** Why a command is refused; empty when it is allowed. Greys menus, fills tooltips and message boxes. */
+/** Returns the message for a rejected command, or an empty string if it is accepted. */
 export function reasonText(verdict: Verdict): string {
   return verdict.ok ? '' : textOfReason(verdict);
 }
 
-/** The warnings of an allowed command, one text each; none when it is refused. */
+/** Returns the warning messages for an accepted command, or an empty list if it is rejected. */
 export function warningTexts(verdict: Verdict): readonly string[] {
   return verdict.ok ? verdict.warnings.map(textOfReason) : [];
 }

@@ -5,7 +5,6 @@ import { runProgress } from './run-progress.ts';
 
 const taskStatus = { done: 'ok', running: 'running', waiting: 'waiting' } as const;
 
-/** Props of {@link RunProgressPage}: the work, and the words for it. */
 export interface RunProgressPageProps {
   readonly job: Job;
   readonly now: number;
@@ -13,11 +12,11 @@ export interface RunProgressPageProps {
   readonly barLabel: string;
   readonly stepText: (code: JobStep) => string;
   readonly remainingText: (remainingMs: number) => string;
-  /** That the work goes on without its window. */
+  /** A note that the job continues if the window is closed. */
   readonly note: string;
 }
 
-/** How far a run of Setup is, from its row in the world; nothing here has a clock of its own. */
+/** Shows a setup job's progress. It is driven by simulated time and has no timer of its own. */
 export function RunProgressPage(props: RunProgressPageProps): ReactNode {
   const { steps, fraction, remainingMs } = runProgress(props.job, props.now);
   const tasks = steps.map(

@@ -1,27 +1,25 @@
 import type { ComputerNode, Job, JobStep, World } from '#domain';
 import { rows } from '#domain/selectors';
 
-/** One line of a progress page. */
 export interface RunStep {
   readonly code: JobStep;
   readonly status: 'done' | 'running' | 'waiting';
 }
 
-/** What a progress page shows. */
 export interface RunProgress {
   readonly steps: readonly RunStep[];
-  /** 0 to 1. */
+  /** The fraction completed, from 0 to 1. */
   readonly fraction: number;
   readonly remainingMs: number;
 }
 
-/** The newest work of these kinds on this computer, finished or not; null when there was none. */
+/** Returns a computer's latest job of the given kinds, whether or not it has finished, or null. */
 export function newestRun(world: World, node: ComputerNode, kinds: readonly Job['jobKind'][]): Job | null {
   const jobs = rows(world, 'job').filter((job) => job.node === node.id && kinds.includes(job.jobKind));
   return jobs.at(-1) ?? null;
 }
 
-/** How far a run has come at this instant. */
+/** Computes a job's progress at the simulated time `now`. */
 export function runProgress(job: Job, now: number): RunProgress {
   const isDone = job.state === 'done';
   const at = isDone ? job.endsAt : Math.min(now, job.endsAt);

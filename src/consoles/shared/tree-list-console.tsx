@@ -16,9 +16,9 @@ import { ActionMenuBar } from './action-menu-bar.tsx';
 export interface TreeListConsoleProps<Row extends { readonly id: string; readonly icon: IconName }> {
   readonly treeLabel: string;
   readonly nodes: readonly TreeNode[];
-  /** Branches that are open at first. */
+  /** The IDs of the initially expanded branches. */
   readonly openIds: readonly string[];
-  /** Where in the tree it is. */
+  /** The ID of the selected tree item. */
   readonly place: string;
   readonly placeLabel: string;
   readonly onPlace: (place: string) => void;
@@ -26,15 +26,15 @@ export interface TreeListConsoleProps<Row extends { readonly id: string; readonl
   readonly rows: readonly Row[];
   readonly columns: readonly ListColumn<Row>[];
   readonly onOpen: (id: string) => void;
-  /** What opens the sheet of a line; null = none is chosen. */
+  /** Builds the Properties menu item for a row. `id` is null if no row is selected. */
   readonly properties: (id: string | null) => MenuItem;
-  /** Share of the tree, 0…1. */
+  /** The tree pane's share of the width, from 0 to 1. */
   readonly share: number;
-  /** The sheet that is open. */
+  /** The open property sheet, if any. */
   readonly children?: ReactNode;
 }
 
-/** A tree, a list beside it, and Action ▸ Properties of what is chosen: the shape of the small consoles of Windows. */
+/** The layout for simple Windows consoles: a tree, a list and an Action menu with a Properties command. */
 export function TreeListConsole<Row extends { readonly id: string; readonly icon: IconName }>(
   props: TreeListConsoleProps<Row>,
 ): ReactNode {

@@ -5,17 +5,16 @@ import type { Session } from '#session';
 import { MessageBox } from '#ui';
 import { textOfReason } from './reason-text.ts';
 
-/** How a console talks to the engine. */
+/** A console's interface for validating and submitting engine commands. */
 export interface Commands {
-  /** What the command would do now; greys menus and stops wizards. Changes nothing. */
+  /** Validates a command without running it. Used to disable menu items and wizard buttons. */
   readonly query: (command: Command) => Verdict;
-  /** Sends the command. A refusal is shown in a message box, in the product's terms; the verdict comes back as well. */
+  /** Submits a command and returns the verdict. A rejection is also shown in a message box. */
   readonly submit: (command: Command) => Verdict;
-  /** The same, and a message box with what the engine warns of: for what is stored, but is not yet in force. */
+  /** Like `submit`, but also shows warnings, for example that a saved change has not taken effect yet. */
   readonly submitAndTell: (command: Command) => Verdict;
 }
 
-/** What the window's message box says. */
 interface Told {
   readonly kind: 'error' | 'warning';
   readonly reasons: readonly Reason[];
@@ -23,7 +22,7 @@ interface Told {
 
 const RefusalContext = createContext<((told: Told) => void) | null>(null);
 
-/** Shows refusals of commands as a message box of the window that it stands in. The desktop puts one round each console. */
+/** Shows a message box when a descendant's command is rejected. The desktop wraps each console in one. */
 export function RefusalHost({ title, children }: { title: string; children: ReactNode }): ReactNode {
   const [told, setTold] = useState<Told | null>(null);
   return (
@@ -41,8 +40,9 @@ export function RefusalHost({ title, children }: { title: string; children: Reac
 }
 
 /**
- * The way to ask and to act. Outside a {@link RefusalHost} refusals only come back as verdicts. `node`: the server at
- * whose screen it is, for consoles whose commands depend on who is logged on there.
+ * Returns functions for validating and submitting commands. Outside a {@link CommandErrorHost}, rejections
+ * are returned but not displayed. Pass `node` if the commands depend on the user who is logged on to that
+ * server.
  */
 export function useCommands(session: Session, node?: string): Commands {
   const show = use(RefusalContext);

@@ -9,22 +9,24 @@ import {
   type WizardState,
 } from './wizard-machine.ts';
 
-/** A running wizard: its state, what can be done to it, and the live answer for each page. */
+/** A wizard's current state, actions and page validation. */
 export interface WizardMachine<Fields, Page extends string> {
   readonly page: Page;
   readonly fields: Fields;
   readonly change: (fields: Partial<Fields>) => void;
   readonly goTo: (page: Page) => void;
-  /** Why Next is not available on this page; null when it is. */
+  /** Returns why Next is disabled on a page, or null if it is enabled. */
   readonly refusalOn: (page: Page) => Reason | null;
-  /** The same as props of the kit's page. */
+  /** Returns the validation result as `WizardPage` props. */
   readonly gate: (page: Page) => {
     readonly canNext: boolean;
     readonly nextDisabledReason: string | undefined;
   };
 }
 
-/** Runs a wizard with a live query; Back keeps what was typed, closing it changes nothing. */
+/**
+ * Manages a wizard's state and validates it as the user types. Back preserves input, and Cancel discards it.
+ */
 export function useWizardMachine<Fields, Page extends string>(
   spec: WizardSpec<Fields, Page>,
   create: () => WizardState<Fields, Page>,

@@ -3,10 +3,10 @@ import type { World } from '#domain';
 import { rows } from '#domain/selectors';
 import type { Session } from '#session';
 
-/** While a job runs, its progress is drawn anew after this much simulated time. */
+/** The simulated time between progress updates while a job is running. */
 const PROGRESS_STEP_MS = 500;
 
-/** One value of the newest world, for example a state or a clock's text; draws again only when it changes. */
+/** Selects a primitive value from the latest world and re-renders only when that value changes. */
 export function useWorldValue<T extends string | number | boolean>(
   session: Session,
   select: (world: World) => T,
@@ -16,8 +16,8 @@ export function useWorldValue<T extends string | number | boolean>(
 }
 
 /**
- * The world as consoles draw it: a new one only when something besides the clock changed, or when a running job has
- * come a step further. A frame in which only time passed costs the consoles nothing.
+ * Returns the world for rendering consoles. To avoid needless renders, it ignores frames in which only the
+ * clock advanced, unless a running job's progress needs updating.
  */
 export function useWorld(session: Session): World {
   const subscribe = useCallback((listener: () => void) => session.subscribe(listener), [session]);
@@ -29,7 +29,7 @@ export function useWorld(session: Session): World {
   });
 }
 
-/** Whether a console would show the second world otherwise than the first. */
+/** Whether consoles must re-render when the world changes from `before` to `after`. */
 export function looksDifferent(before: World, after: World): boolean {
   const same =
     before.entities === after.entities &&

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Icon } from '#ui';
 
-/** What a command that is allowed would warn of, on the last page before it is given; nothing when it has no warnings. */
+/** Lists a command's warnings before the user submits it. Renders nothing if there are none. */
 export function WarningList({ texts }: { texts: readonly string[] }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   if (texts.length === 0) return null;
@@ -12,7 +12,7 @@ export function WarningList({ texts }: { texts: readonly string[] }): ReactNode 
       <div>
         <b>{t('disk.warnings')}</b>
         <ul className="k-warning-texts">
-          {/* Several disks can be warned of in the same words. */}
+          {/* Several disks can produce identical warnings. */}
           {[...new Set(texts)].map((text) => (
             <li key={text}>{text}</li>
           ))}

@@ -4,7 +4,7 @@ import type { ComputerNode, Job } from '#domain';
 import { formatDuration } from '#i18n';
 import { RunProgressPage } from './run-progress-page.tsx';
 
-/** A wizard's page while Windows changes files of this computer: components, a service pack. */
+/** The progress page shown while Windows installs components or a service pack. */
 export function WindowsWorkPage({
   node,
   job,

@@ -1,32 +1,31 @@
 import type { Command, Reason, ReasonCode, ReasonParams, ResourceParameterFields, Verdict } from '#domain';
 
-/** What has a name of its own in the texts of refusals. */
+/** The parameters that have display names in rejection messages. */
 type ParameterName = keyof ResourceParameterFields;
 
-/** What a wizard knows: which page shows, and everything that was typed, so that Back keeps it. */
+/** A wizard's current page and the input from all pages, so that Back loses nothing. */
 export interface WizardState<Fields, Page extends string> {
   readonly page: Page;
   readonly fields: Fields;
 }
 
-/** What can happen to a wizard. Turning a page never changes a field. */
+/** A wizard reducer action. Navigating never changes a field. */
 export type WizardEvent<Fields, Page extends string> =
   | { readonly type: 'change'; readonly fields: Partial<Fields> }
   | { readonly type: 'page'; readonly page: Page };
 
-/** What tells one wizard from another. */
+/** Defines a wizard's pages, validation and final command. */
 export interface WizardSpec<Fields, Page extends string> {
-  /** Pages in order; may depend on what was chosen before. */
+  /** Returns the pages in order. They can depend on earlier selections. */
   readonly pagesOf: (fields: Fields) => readonly Page[];
-  /** The one command that Finish sends. */
+  /** Builds the command that Finish submits. */
   readonly commandOf: (fields: Fields) => Command;
-  /** The page on which a refusal can be put right; null = only known at the end. */
+  /** Returns the page on which the user can fix a rejection, or null to report it on the last input page. */
   readonly pageOf: (reason: ReasonCode, fields: Fields, params: ReasonParams) => Page | null;
-  /** What is still empty on a page, before the engine need be asked. */
+  /** Checks a page for empty required fields before the engine is queried. */
   readonly missingOn: (page: Page, fields: Fields) => Reason | null;
 }
 
-/** The next state of a wizard. */
 export function reduceWizard<Fields, Page extends string>(
   state: WizardState<Fields, Page>,
   event: WizardEvent<Fields, Page>,
@@ -36,8 +35,8 @@ export function reduceWizard<Fields, Page extends string>(
 }
 
 /**
- * Why Next is not available on this page: the engine's own answer to the command as filled in so far, unless what it
- * minds is on a later page. On the last page of input every refusal counts.
+ * Returns why Next is disabled on the current page, or null. The engine validates the partially completed
+ * command, and errors that belong to later pages are ignored. On the last input page, every error counts.
  */
 export function pageRefusal<Fields, Page extends string>(
   spec: WizardSpec<Fields, Page>,
@@ -56,12 +55,12 @@ export function pageRefusal<Fields, Page extends string>(
   return wrongAt <= here ? { reason: verdict.reason, params: verdict.params } : null;
 }
 
-/** A name that must not stay empty. */
+/** Returns an error if any of the names is blank. */
 export function required(...names: readonly string[]): Reason | null {
   return names.some((name) => name.trim() === '') ? { reason: 'name.empty', params: {} } : null;
 }
 
-/** Anything else that must not stay empty, said by what it is called: a disk, a folder, an address. */
+/** Returns an error that identifies the parameter if its value is blank. */
 export function requiredValue(parameter: ParameterName, value: string): Reason | null {
   return value.trim() === '' ? { reason: 'parameter.missing', params: { parameter } } : null;
 }

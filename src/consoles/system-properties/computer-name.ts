@@ -1,20 +1,19 @@
 import type { CommandOf, ComputerNode, Reason, Verdict } from '#domain';
 
-/** What a computer calls itself and where it belongs, as System Properties shows it. */
+/** A computer's name and its domain or workgroup, as shown in System Properties. */
 export interface ComputerIdentity {
-  /** `NODE1.corp.example`; the bare name outside of a domain. */
+  /** A name such as `NODE1.corp.example`, or only the host name outside a domain. */
   readonly fullName: string;
   readonly kind: 'domain' | 'workgroup';
   /** Name of the domain or workgroup. */
   readonly memberOf: string;
-  /** It joined a domain and was not restarted since (L-46). */
+  /** Whether the computer has joined a domain and has not been restarted since (L-46). */
   readonly needsRestart: boolean;
 }
 
-/** The workgroup of a computer that nobody has put anywhere. */
 export const workgroupName = 'WORKGROUP';
 
-/** {@link ComputerIdentity} of a computer. What it joined shows at once; that it is not yet so, `needsRestart` says. */
+/** Returns a computer's identity. A newly joined domain appears immediately, with `needsRestart` set. */
 export function identityOf({
   name,
   domain,
@@ -27,12 +26,11 @@ export function identityOf({
   return { fullName: `${name}.${shown}`, kind: 'domain', memberOf: shown, needsRestart };
 }
 
-/** What OK of Computer Name Changes sends. */
 export function joinCommand(node: string, domain: string): CommandOf<'joinDomain'> {
   return { type: 'joinDomain', node, domain: domain.trim() };
 }
 
-/** Refusals that no name of a domain could help against; they grey Change. */
+/** The rejections that apply regardless of the domain name. They disable the Change button. */
 const hopeless: readonly Reason['reason'][] = [
   'node.unknown',
   'node.notRunning',
@@ -40,7 +38,7 @@ const hopeless: readonly Reason['reason'][] = [
   'domain.restartPending',
 ];
 
-/** Why Change is grey; null while it opens. */
+/** Returns why the Change button is disabled, or null if it is enabled. */
 export function changeRefusal(verdict: Verdict): Reason | null {
   if (verdict.ok || !hopeless.includes(verdict.reason)) return null;
   return { reason: verdict.reason, params: verdict.params };

@@ -6,7 +6,7 @@ import { joinCommand, workgroupName } from './computer-name.ts';
 
 export interface NameChangesProps {
   readonly node: string;
-  /** The domain's full name, for the welcome. */
+  /** The domain's full name, shown in the welcome message. */
   readonly domain: string;
   readonly commands: Commands;
   readonly onClose: () => void;
@@ -14,7 +14,7 @@ export interface NameChangesProps {
 
 type Step = 'form' | 'welcome' | 'mustRestart';
 
-/** Computer Name Changes: joins a domain (L-46). The domain says welcome, then the computer asks for its restart. */
+/** The Computer Name Changes dialog. It joins a domain (L-46), then shows welcome and restart messages. */
 export function NameChanges({ node, domain, commands, onClose }: NameChangesProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [step, setStep] = useState<Step>('form');

@@ -11,10 +11,10 @@ import { NameChanges } from './name-changes.tsx';
 import '../shared/windows-consoles.css';
 import './system-properties.css';
 
-/** The build of Windows Server 2003. */
+/** The Windows Server 2003 version and build number. */
 const version = '5.2.3790';
 
-/** Control Panel ▸ System: what the computer is, and the domain that it belongs to (L-45, L-46). */
+/** The System control panel, which shows the Windows edition and domain membership (L-45, L-46). */
 export function SystemProperties({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   useWindowTitle(t('system.title'));
@@ -91,7 +91,7 @@ function GeneralPage({ computer }: { computer: ComputerNode }): ReactNode {
 
 interface NamePageProps {
   readonly computer: ComputerNode;
-  /** Why Change is grey. */
+  /** If set, the Change button is disabled and this text explains why. */
   readonly refusal: string | undefined;
   readonly onChange: () => void;
 }

@@ -1,11 +1,11 @@
 import type { Process, ProcessOwner } from '#domain/selectors';
 
-/** Why a process cannot be ended here, by the key of its text. */
+/** The reason that a process cannot be ended, as a translation key. */
 export type Unendable = Exclude<ProcessOwner, 'self'>;
 
 /**
- * Whether End Process is open: only for Task Manager itself, whose end is that of its window. No command of the room
- * ends another process; what does the same in order is named by the reason.
+ * Returns why End Process is disabled, or null for Task Manager's own process, which closes the window. The
+ * engine cannot end other processes, so each reason's message explains how to stop them cleanly.
  */
 export function unendable(process: Process): Unendable | null {
   return process.owner === 'self' ? null : process.owner;

@@ -1,13 +1,13 @@
 import type { GraphPoint } from './load-history.ts';
 
-/** The field of a graph in its own units. */
+/** The graph's size in SVG user units. */
 export const GRAPH_WIDTH = 300;
 export const GRAPH_HEIGHT = 100;
 
-/** Room above and below the line, so that it is seen at both ends of its scale. */
+/** Vertical padding that keeps the line visible at its minimum and maximum values. */
 export const GRAPH_EDGE = 2;
 
-/** What is shown of a line. */
+/** The visible time span and value range of a graph. */
 export interface GraphFrame {
   readonly now: number;
   readonly spanMs: number;
@@ -15,7 +15,7 @@ export interface GraphFrame {
   readonly top: number;
 }
 
-/** The line as an SVG path: level from point to point, since a value holds until the next. Empty before the first. */
+/** Builds an SVG step line, because each value holds until the next point. Empty if no points are visible. */
 export function graphPath(points: readonly GraphPoint[], frame: GraphFrame): string {
   const shown = visiblePoints(points, frame);
   const from = frame.now - frame.spanMs;
@@ -28,19 +28,21 @@ export function graphPath(points: readonly GraphPoint[], frame: GraphFrame): str
   return steps.length === 0 ? '' : `${steps.join('')}H${GRAPH_WIDTH}`;
 }
 
-/** The highest value that is shown; 0 when nothing is. */
+/** Returns the highest visible value, or 0 if no points are visible. */
 export function highestShown(points: readonly GraphPoint[], frame: Omit<GraphFrame, 'top'>): number {
   return visiblePoints(points, frame).reduce((highest, { value }) => Math.max(highest, value), 0);
 }
 
 const scales = [1, 5, 10, 25, 50, 100] as const;
 
-/** The upper edge of a graph of per cents, as Task Manager chooses it: the first round number that everything fits below. */
+/**
+ * Returns the maximum of a percentage axis. As in Task Manager, it is the first round number above `highest`.
+ */
 export function scaleFor(highest: number): number {
   return scales.find((scale) => highest < scale) ?? 100;
 }
 
-/** The points within the span, with the one that held when it began. */
+/** Returns the points in the visible span, plus the last one before it. */
 function visiblePoints(
   points: readonly GraphPoint[],
   { now, spanMs }: Omit<GraphFrame, 'top'>,

@@ -7,13 +7,13 @@ const ROWS = 5;
 const SEGMENTS = 16;
 
 export interface LoadGraphProps {
-  /** What the picture says, in words. */
+  /** A description of the graph for screen readers. */
   readonly text: string;
   readonly points: readonly GraphPoint[];
   readonly frame: GraphFrame;
 }
 
-/** The green line on black. A column of its grid is a tenth of its span. */
+/** A usage history graph. Each grid column covers one tenth of the time span. */
 export function LoadGraph({ text, points, frame }: LoadGraphProps): ReactNode {
   return (
     <svg
@@ -31,12 +31,12 @@ export function LoadGraph({ text, points, frame }: LoadGraphProps): ReactNode {
 
 export interface LoadMeterProps {
   readonly label: string;
-  /** 0 to 1. */
+  /** The usage, from 0 to 1. */
   readonly share: number;
   readonly valueText: string;
 }
 
-/** The column of green lamps with the value below it. */
+/** A segmented usage meter with its value underneath. */
 export function LoadMeter({ label, share, valueText }: LoadMeterProps): ReactNode {
   const lit = Math.min(SEGMENTS, Math.ceil(share * SEGMENTS));
   return (
@@ -63,7 +63,7 @@ const grid = [
   ...Array.from({ length: ROWS - 1 }, (_, i) => `M0 ${((i + 1) * GRAPH_HEIGHT) / ROWS}H${GRAPH_WIDTH}`),
 ].join('');
 
-/** Lamps from one to another, counted from the bottom; two beside each other in each row. */
+/** Builds the SVG path for a range of meter rows, counted from the bottom. Each row has two segments. */
 function lamps(from: number, to: number): string {
   return Array.from({ length: to - from }, (_, i) => {
     const y = 64 - (from + i + 1) * 4 + 0.5;

@@ -6,16 +6,16 @@ import { looksDifferent } from '../shared/use-world.ts';
 /** How much simulated time the graphs show, in ms. */
 export const HISTORY_SPAN_MS = 5 * 60_000;
 
-/** The load from an instant on, until the next sample. */
+/** A server's load from time `at` until the next sample. */
 export interface LoadSample {
   readonly at: number;
   readonly cpuPercent: number;
   readonly commitKb: number;
-  /** Per cent of the speed, by the connection's id. */
+  /** Network utilization as a percentage of link speed, by connection ID. */
   readonly network: Readonly<Record<string, number>>;
 }
 
-/** A value from an instant on. */
+/** A value that holds from time `at` until the next point. */
 export interface GraphPoint {
   readonly at: number;
   readonly value: number;
@@ -26,9 +26,9 @@ type Histories = Map<string, readonly LoadSample[]>;
 const stores = new WeakMap<Session, Histories>();
 
 /**
- * The load of a server since its Task Manager was first opened: the load changes only with the world, so a sample at each
- * change is exact at every pace. It goes on while the window is closed, ends with Windows, and is no part of the game:
- * after the page was loaded anew it begins again, as it does in Windows.
+ * Returns a server's load samples, recorded since its Task Manager was first opened. A sample is taken
+ * whenever the world changes, so the history is exact at any speed. Recording continues while the window is
+ * closed and ends when Windows stops. The history is not saved, so reloading the page clears it.
  */
 export function loadHistory(session: Session, node: string): readonly LoadSample[] {
   const histories = historiesOf(session);
@@ -41,7 +41,7 @@ export function loadHistory(session: Session, node: string): readonly LoadSample
   return begun;
 }
 
-/** The history with one sample more; without what no graph shows any more. */
+/** Appends a sample if the load changed, and drops samples that have scrolled off the graphs. */
 export function withSample(history: readonly LoadSample[], sample: LoadSample): readonly LoadSample[] {
   const last = history.at(-1);
   if (last !== undefined && sameLoad(last, sample)) return history;
@@ -50,7 +50,7 @@ export function withSample(history: readonly LoadSample[], sample: LoadSample): 
   return [...history.slice(Math.max(0, firstShown)).filter(({ at }) => at < sample.at), sample];
 }
 
-/** One line of a graph. */
+/** Extracts one data series from the history. */
 export function pointsOf(
   history: readonly LoadSample[],
   valueIn: (sample: LoadSample) => number,
@@ -58,7 +58,7 @@ export function pointsOf(
   return history.map((sample) => ({ at: sample.at, value: valueIn(sample) }));
 }
 
-/** The load of a server now; null while Windows does not run. */
+/** Samples a server's current load, or returns null if Windows is not running. */
 export function sampleOf(world: World, node: string): LoadSample | null {
   const computer = nodeNamed(world, node);
   if (computer === undefined || computerState(world, computer.id) !== 'running') return null;

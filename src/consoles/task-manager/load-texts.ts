@@ -3,25 +3,23 @@ import { formatNumber, formatPercent } from '#i18n';
 import { type GraphFrame, highestShown } from './graph-shape.ts';
 import { type GraphPoint, HISTORY_SPAN_MS } from './load-history.ts';
 
-/** The translator of this console's own texts. */
 export type TaskText = TFunction<'consoles-task-manager'>;
 
-/** Megabytes of so many KB, as the status bar has them. */
+/** Formats a size in KB as whole megabytes. */
 export function megabytes(t: TaskText, kb: number): string {
   return t('megabytes', { size: formatNumber(Math.round(kb / 1024)) });
 }
 
-/** A whole number of KB, as the lists have it. */
 export function kilobytes(t: TaskText, kb: number): string {
   return t('kilobytes', { size: formatNumber(kb) });
 }
 
-/** Per cent of a hundred. */
+/** Formats a value from 0 to 100 as a percentage. */
 export function percent(value: number, digits = 0): string {
   return formatPercent(value / 100, digits);
 }
 
-/** What a graph says, in words. */
+/** Describes a graph for screen readers. */
 export function graphText(
   t: TaskText,
   name: string,

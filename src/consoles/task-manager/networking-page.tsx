@@ -12,11 +12,11 @@ export interface NetworkingPageProps {
   readonly node: string;
   readonly connections: readonly ConnectionLoad[];
   readonly history: readonly LoadSample[];
-  /** The right edge of the graphs. */
+  /** The simulated time at the right edge of the graphs. */
   readonly now: number;
 }
 
-/** What passes through each connection, now and in the last minutes. */
+/** The Networking tab, which shows each connection's current and recent utilization. */
 export function NetworkingPage({ node, connections, history, now }: NetworkingPageProps): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   return (

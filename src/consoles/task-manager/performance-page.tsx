@@ -12,11 +12,11 @@ export interface PerformancePageProps {
   readonly load: ComputerLoad;
   readonly users: readonly ConnectedUsers[];
   readonly history: readonly LoadSample[];
-  /** The right edge of the graphs. */
+  /** The simulated time at the right edge of the graphs. */
   readonly now: number;
 }
 
-/** Processors and memory, now and in the last minutes, and whose work it is. */
+/** The Performance tab, which shows current and recent CPU and memory usage, and the connected users. */
 export function PerformancePage({ load, users, history, now }: PerformancePageProps): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const { memory } = load;

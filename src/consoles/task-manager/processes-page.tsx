@@ -9,11 +9,11 @@ import { kilobytes, type TaskText } from './load-texts.ts';
 export interface ProcessesPageProps {
   readonly node: string;
   readonly processes: readonly Process[];
-  /** The account of the Cluster service. */
+  /** The Cluster service account. */
   readonly account: string;
 }
 
-/** Everything that runs, with what it takes. */
+/** The Processes tab, which lists running processes with their CPU and memory usage. */
 export function ProcessesPage({ node, processes, account }: ProcessesPageProps): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const [selected, setSelected] = useState<string | null>(null);

@@ -21,14 +21,14 @@ import { ProcessesPage } from './processes-page.tsx';
 import '../shared/windows-consoles.css';
 import './task-manager.css';
 
-/** The graphs move on after so much simulated time: not at all in a pause, and in strides where motion is unwelcome. */
+/** The simulated time between graph updates. The interval is longer if the user prefers reduced motion. */
 const STEP_MS = 2_000;
 const CALM_STEP_MS = 30_000;
 
 const pages = ['processes', 'performance', 'networking'] as const;
 type Page = (typeof pages)[number];
 
-/** Windows Task Manager of one server: what runs on it, and how much it has to do. A look only; nothing in the room follows from it. */
+/** Windows Task Manager, which shows a server's processes and load. It does not affect the simulation. */
 export function TaskManager(props: ConsoleProps): ReactNode {
   const computer = nodeNamed(props.world, props.node);
   return computer === undefined ? null : <Loads {...props} computer={computer} />;

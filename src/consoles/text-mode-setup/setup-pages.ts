@@ -1,26 +1,26 @@
 import type { BackupSet, ComputerNode } from '#domain';
 import { backupsOf } from '#domain/selectors';
 
-/** Pages of Setup in text mode, as far as the trainee turns them. */
+/** The interactive pages of text-mode Setup. */
 export type SetupPage = 'boot' | 'welcome' | 'floppy' | 'media' | 'install';
 
-/** Keys of a page, in the order of its bottom line. */
+/** The keyboard keys that text-mode Setup responds to. */
 export type SetupKey = 'enter' | 'f2' | 'f3';
 
-/** Where Setup stands and what was put in: numbers of backups. */
+/** The current page and the backup set numbers of the inserted floppy disk and media. */
 export interface SetupState {
   readonly page: SetupPage;
   readonly floppy: number | null;
   readonly media: number | null;
 }
 
-/** A server that finds nothing to start. */
+/** The initial state, in which the server has found no operating system to boot. */
 export const beforeSetup: SetupState = { page: 'boot', floppy: null, media: null };
 
-/** What a key of Setup leads to; `begin` stands for the command of the page. */
+/** The result of a key press: the next state, or `begin` to submit the page's command. */
 export type SetupAnswer = SetupState | 'begin';
 
-/** The keys that a page knows. */
+/** The keys that each page accepts, in the order shown at the bottom of the screen. */
 export const keysOf: Readonly<Record<SetupPage, readonly SetupKey[]>> = {
   boot: ['enter'],
   welcome: ['enter', 'f2', 'f3'],
@@ -37,12 +37,12 @@ const next: Readonly<Record<SetupPage, Readonly<Partial<Record<SetupKey, SetupPa
   install: { enter: 'begin', f3: 'welcome' },
 };
 
-/** Whether the page waits for a floppy or a medium before ENTER leads on. */
+/** Whether the user must select a floppy disk or backup media before pressing Enter. */
 export function lacksChoice({ page, floppy, media }: SetupState): boolean {
   return (page === 'floppy' && floppy === null) || (page === 'media' && media === null);
 }
 
-/** What comes of a key; null = the page does not know it, or something has to be chosen first. */
+/** Handles a key press. Returns null if the page ignores the key or a selection is missing. */
 export function pressKey(state: SetupState, key: SetupKey): SetupAnswer | null {
   const page = next[state.page][key];
   if (page === undefined) return null;
@@ -50,12 +50,12 @@ export function pressKey(state: SetupState, key: SetupKey): SetupAnswer | null {
   return page === 'begin' ? 'begin' : { ...state, page };
 }
 
-/** The floppies that lie about: of each set that has got one (A-1), newest first. */
+/** Lists the ASR backup sets that have a floppy disk, newest first (A-1). */
 export function floppiesOf(node: ComputerNode): readonly BackupSet[] {
   return setsOf(node).filter(({ floppy }) => floppy);
 }
 
-/** The media of recovery sets, newest first. */
+/** Lists a computer's ASR backup sets, newest first. */
 export function setsOf(node: ComputerNode): readonly BackupSet[] {
   return backupsOf(node)
     .filter(({ backupKind }) => backupKind === 'asr')

@@ -4,7 +4,7 @@ import type { ComputerNode, World } from '#domain';
 import { formatDuration, formatPercent } from '#i18n';
 import { newestRun, runProgress } from '../shared/run-progress.ts';
 
-/** What Setup or a recovery is at: a yellow bar and the step, until the server starts anew. */
+/** Shows the current step and progress of Setup or ASR until the server restarts. */
 export function SetupWork({ world, computer }: { world: World; computer: ComputerNode }): ReactNode {
   const { t } = useTranslation(['consoles-backup', 'consoles-cluadmin', 'events']);
   const job = newestRun(world, computer, ['restoreNode', 'reinstallWindows']);

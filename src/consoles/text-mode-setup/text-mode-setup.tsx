@@ -22,7 +22,7 @@ import { SetupWork } from './setup-work.tsx';
 import { useSetupKeys } from './use-setup-keys.ts';
 import './text-mode-setup.css';
 
-/** The screen of a server without a system: from the CD into Setup, F2 for Automated System Recovery. */
+/** The screen of a server with no operating system. It boots Setup from the CD, where F2 starts ASR. */
 export function TextModeSetup({ session, node }: { session: Session; node: string }): ReactNode {
   const world = useWorld(session);
   const computer = nodeNamed(world, node);
@@ -43,7 +43,7 @@ function SetupQuestions({ session, world, computer }: QuestionsProps): ReactNode
   const screen = useRef<HTMLElement>(null);
   const { page } = state;
   const titleId = useId();
-  // The page on which ENTER was pressed with an empty drive.
+  // The page on which the user pressed Enter without inserting any media.
   const [emptyAt, setEmptyAt] = useState<SetupPage | null>(null);
   const command = commandOf(computer.name, state);
   const verdict = command === null ? null : session.query(command);
@@ -90,7 +90,7 @@ function SetupQuestions({ session, world, computer }: QuestionsProps): ReactNode
   );
 }
 
-/** What the page would have the engine do; asked before it is done, so that Setup can say why not. */
+/** Returns the page's command. It is validated in advance so that Setup can show why it would fail. */
 function commandOf(node: string, { page, floppy, media }: SetupState): Command | null {
   if (page === 'welcome' || page === 'install') return { type: 'reinstallWindows', node };
   if (page === 'media' && floppy !== null && media !== null)
@@ -106,7 +106,7 @@ interface ChoiceProps {
   readonly onChange: (state: SetupState) => void;
 }
 
-/** The floppies or the media that lie about, each with its date: the trainee puts one in. */
+/** Lets the trainee select one of the available floppy disks or backup media by date. */
 function SetChoice({ world, computer, state, page, onChange }: ChoiceProps): ReactNode {
   const { t, i18n } = useTranslation('consoles-backup');
   const name = useId();

@@ -4,8 +4,8 @@ import type { SetupKey, SetupPage } from './setup-pages.ts';
 const keyNames: Readonly<Record<string, SetupKey>> = { Enter: 'enter', F2: 'f2', F3: 'f3' };
 
 /**
- * Setup in text mode has the keyboard as soon as its screen is shown, without a click, and at each of its pages. It leaves
- * alone who types elsewhere: in a field, or in a dialog of the room.
+ * Focuses each text-mode Setup page as it appears and handles its keys. It does not take the focus from a
+ * field or dialog elsewhere in the app.
  */
 export function useSetupKeys(
   screen: RefObject<HTMLElement | null>,
@@ -16,7 +16,7 @@ export function useSetupKeys(
   useEffect(() => {
     latest.current = press;
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each page takes the focus anew
+  // biome-ignore lint/correctness/useExhaustiveDependencies: refocus whenever the page changes
   useEffect(() => {
     const { current } = screen;
     if (current === null || !isFree(current)) return;
@@ -38,7 +38,7 @@ export function useSetupKeys(
   }, [screen]);
 }
 
-/** Nobody works elsewhere: the focus is nowhere, in the screen, or on the buttons around it that led here. */
+/** Whether nothing has the focus, or the focus is within the screen or its surrounding controls. */
 function isFree(screen: HTMLElement): boolean {
   const { activeElement } = document;
   const around = screen.closest('[data-window]') ?? screen;

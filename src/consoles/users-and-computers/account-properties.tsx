@@ -22,7 +22,7 @@ export interface AccountPropertiesProps {
 
 type Fields = Required<Omit<CommandOf<'setUserProperties'>, 'type' | 'name' | 'from'>>;
 
-/** What an account is set to, and the way to set it otherwise; ends in `setUserProperties` (L-47). */
+/** A user account's property sheet, which submits `setUserProperties` (L-47). */
 export function AccountProperties({ account, domain, commands, onClose }: AccountPropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { displayName, mustChangePassword, passwordNeverExpires } = account;
@@ -117,7 +117,7 @@ interface MemberOfPageProps {
   readonly commands: Commands;
 }
 
-/** Member Of: the groups of administrators that the account is in (E-35, E-39b). */
+/** The Member Of tab, which edits the account's membership in administrative groups (E-35, E-39b). */
 function MemberOfPage({ account, groups, onChange, commands }: MemberOfPageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (

@@ -10,13 +10,13 @@ import type { Commands } from '../shared/use-commands.tsx';
 export interface DelegateControlProps {
   readonly world: World;
   readonly commands: Commands;
-  /** The entry whose role is changed; null for a new one. */
+  /** The delegation being edited, or null when adding one. */
   readonly entry: ExchangeDelegation | null;
   readonly onClose: () => void;
   readonly onChoose: (entry: ExchangeDelegation) => void;
 }
 
-/** Delegate Control: one account or group, and its role (E-35). */
+/** The Delegate Control dialog, which assigns an Exchange role to an account or group (E-35). */
 export function DelegateControl({
   world,
   commands,
@@ -33,7 +33,7 @@ export function DelegateControl({
     const account = entry?.account ?? typedPrincipal(world, typed);
     const verdict = commands.query({ type: 'delegateExchange', account, role });
     if (account === '') setProblem(t('delegation.nameMissing'));
-    // What is refused of the role itself, the page says: until Finish it may be changed again.
+    // The wizard page reports role errors, because the role can still change before Finish.
     else if (!verdict.ok && verdict.reason === 'account.unknown') setProblem(reasonText(verdict));
     else onChoose({ account, role });
   };

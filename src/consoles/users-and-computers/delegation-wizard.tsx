@@ -16,7 +16,9 @@ export interface DelegationWizardProps {
   readonly onClose: () => void;
 }
 
-/** Exchange Administration Delegation Wizard: who may do what in the organization; ends in `delegateExchange` for each change (E-35). */
+/**
+ * The Exchange Administration Delegation Wizard. It submits `delegateExchange` for each changed role (E-35).
+ */
 export function DelegationWizard({ world, commands, onClose }: DelegationWizardProps): ReactNode {
   const { t } = useTranslation(['consoles-exchange', 'events']);
   const [page, setPage] = useState<DelegationPage>('welcome');

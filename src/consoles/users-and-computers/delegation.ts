@@ -1,13 +1,12 @@
 import type { Command, CommandOf, ExchangeDelegation, ExchangeRole } from '#domain';
 import { sameName } from '#domain/selectors';
 
-/** Pages of the Exchange Administration Delegation Wizard in order. */
+/** The Delegation Wizard's pages, in order. */
 export const delegationPages = ['welcome', 'users', 'summary'] as const;
 
-/** One of them. */
 export type DelegationPage = (typeof delegationPages)[number];
 
-/** The list with a role given to somebody, in place of another one that was there. */
+/** Returns the list with an account's role added or replaced. */
 export function withRole(
   list: readonly ExchangeDelegation[],
   account: string,
@@ -19,7 +18,7 @@ export function withRole(
     : [...list, entry];
 }
 
-/** The list without somebody. */
+/** Returns the list without the account's delegation. */
 export function withoutRole(
   list: readonly ExchangeDelegation[],
   account: string,
@@ -27,7 +26,7 @@ export function withoutRole(
   return list.filter((other) => !sameName(other.account, account));
 }
 
-/** What Finish sends, one command for each change; roles are given before others are taken away (E-35). */
+/** Returns one command for each changed delegation. Grants come before revocations (E-35). */
 export function delegationChanges(
   before: readonly ExchangeDelegation[],
   after: readonly ExchangeDelegation[],
@@ -46,7 +45,7 @@ export function delegationChanges(
     .map(({ account }) => change(account));
 }
 
-/** New Full Administrators first: at no moment is there none. */
+/** Sorts new Full Administrators first, so that the organization always has at least one. */
 function weight({ role }: CommandOf<'delegateExchange'>): number {
   return role === 'fullAdministrator' ? 0 : 1;
 }

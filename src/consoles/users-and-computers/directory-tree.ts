@@ -1,22 +1,20 @@
 import type { World } from '#domain';
 import { accounts, rows } from '#domain/selectors';
 
-/** The containers that each domain has from the start. */
+/** The default containers in a domain. */
 export const containers = ['builtin', 'computers', 'domainControllers', 'users'] as const;
 
-/** One of them. */
 export type Container = (typeof containers)[number];
 
-/** What stands in the Type column. */
+/** A value in the Type column. */
 export type ObjectType = 'user' | 'computer' | 'builtinGroup' | 'globalGroup' | 'universalGroup';
 
-/** One object of a container. */
 export interface DirectoryObject {
   readonly id: string;
-  /** Name column: a person's full name, a computer's or a group's name. */
+  /** A user's full name, or a computer or group name. */
   readonly name: string;
   readonly objectType: ObjectType;
-  /** For accounts that the trainee can make: key of the account's row. */
+  /** The account ID for a user, or null for other objects. */
   readonly account: string | null;
 }
 
@@ -39,13 +37,13 @@ const globalGroups = [
   'Schema Admins',
 ] as const;
 
-/** Groups that ForestPrep and DomainPrep bring (E-39b). */
+/** The groups that ForestPrep and DomainPrep create (E-39b). */
 const exchangeGroups = [
   ['Exchange Domain Servers', 'globalGroup'],
   ['Exchange Enterprise Servers', 'universalGroup'],
 ] as const;
 
-/** The objects of a container, sorted by name as the console shows them first. */
+/** Lists the objects in a container, sorted by name. */
 export function objectsIn(world: World, container: Container): readonly DirectoryObject[] {
   return listers[container](world).toSorted((a, b) => compareNames(a.name, b.name));
 }

@@ -3,13 +3,16 @@ import type { CommandOf, DomainGroup } from '#domain';
 import { domainGroups, sameName } from '#domain/selectors';
 import { translate } from '#i18n';
 
-/** The group as commands name it; what is none stays as it was typed. */
+/** Converts a typed group name to the form that commands use. Unknown names are only trimmed. */
 export function groupName(typed: string): string {
   const name = keptName(typed.trim(), translate);
   return domainGroups.find((group) => sameName(group, name)) ?? typed.trim();
 }
 
-/** What puts an account into a group of the domain, or takes it out. What is no group is refused by the engine. */
+/**
+ * Returns a factory for commands that add an account to a domain group or remove it. The engine rejects
+ * unknown groups.
+ */
 export const membershipCommand =
   (account: string) =>
   (group: string, isIn: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({

@@ -10,7 +10,7 @@ export interface PasswordOptionsProps {
   readonly change: (patch: Partial<Options>) => void;
 }
 
-/** What becomes of an account's password, as the wizard and the property sheet ask for it (L-47). */
+/** The password check boxes shared by the New User wizard and the account property sheet (L-47). */
 export function PasswordOptions({ options, change }: PasswordOptionsProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (

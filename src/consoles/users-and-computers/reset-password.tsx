@@ -10,7 +10,7 @@ export interface ResetPasswordProps {
   readonly onClose: () => void;
 }
 
-/** Reset Password: a new password for the account, in the directory only (F-25). */
+/** Resets an account's password. Only Active Directory is updated, not the services that use it (F-25). */
 export function ResetPassword({ account, commands, onClose }: ResetPasswordProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [password, setPassword] = useState('');

@@ -8,41 +8,41 @@ import type { Commands } from '../shared/use-commands.tsx';
 import { AccountProperties } from './account-properties.tsx';
 import { ResetPassword } from './reset-password.tsx';
 
-/** What can be done with an account; each opens a dialog of its own. */
+/** An action on a user account. Each opens its own dialog. */
 export type AccountDeed = 'resetPassword' | 'delete' | 'properties';
 
-/** The menu of an object, the way to its dialogs, and the dialog that is open. */
+/** A menu builder, a function that starts an action, and the currently open dialog. */
 export interface AccountDeeds {
   readonly entriesFor: (account: string | null) => readonly MenuEntry[];
-  readonly begin: (deed: AccountDeed, account: string) => void;
+  readonly begin: (action: AccountDeed, account: string) => void;
   readonly dialog: ReactNode;
 }
 
-/** Reset Password, Delete and Properties of user accounts. */
+/** Provides the Reset Password, Delete and Properties commands for user accounts. */
 export function useAccountDeeds(world: World, commands: Commands): AccountDeeds {
   const { t } = useTranslation('consoles-windows');
-  const [open, setOpen] = useState<{ readonly deed: AccountDeed; readonly id: string } | null>(null);
+  const [open, setOpen] = useState<{ readonly action: AccountDeed; readonly id: string } | null>(null);
   const account = accounts(world).find((each) => each.id === open?.id);
   const close = () => setOpen(null);
-  const begin = (deed: AccountDeed, id: string) => setOpen({ deed, id });
+  const begin = (action: AccountDeed, id: string) => setOpen({ action, id });
   const entriesFor = (id: string | null): readonly MenuEntry[] => {
     const meant = accounts(world).find((each) => each.id === id);
-    const refusalOf = (deed: AccountDeed) =>
+    const refusalOf = (action: AccountDeed) =>
       meant === undefined
         ? t('users.menu.onlyAccounts')
         : reasonText(
             commands.query(
-              deed === 'delete'
+              action === 'delete'
                 ? { type: 'deleteUser', name: meant.name }
                 : { type: 'setUserProperties', name: meant.name },
             ),
           );
-    const item = (deed: AccountDeed, label: string): MenuItem => ({
-      id: deed,
+    const item = (action: AccountDeed, label: string): MenuItem => ({
+      id: action,
       label,
-      isDisabled: refusalOf(deed) !== '',
-      reason: refusalOf(deed),
-      onAction: () => meant !== undefined && begin(deed, meant.id),
+      isDisabled: refusalOf(action) !== '',
+      reason: refusalOf(action),
+      onAction: () => meant !== undefined && begin(action, meant.id),
     });
     return [
       item('resetPassword', t('users.menu.resetPassword')),
@@ -78,5 +78,5 @@ export function useAccountDeeds(world: World, commands: Commands): AccountDeeds 
         </MessageBox>
       ),
   };
-  return { entriesFor, begin, dialog: open === null ? null : dialogs[open.deed]() };
+  return { entriesFor, begin, dialog: open === null ? null : dialogs[open.action]() };
 }

@@ -1,6 +1,6 @@
 import type { CommandOf } from '#domain';
 
-/** What the New User wizard holds before Finish turns it into one command. */
+/** The input fields of the New User wizard. */
 export interface UserForm {
   readonly firstName: string;
   readonly initials: string;
@@ -13,7 +13,9 @@ export interface UserForm {
   readonly passwordNeverExpires: boolean;
 }
 
-/** The wizard as it opens: the first box is ticked, which is the trap for a service account (L-47). */
+/**
+ * By default the user must change the password at next logon, which is a pitfall for service accounts (L-47).
+ */
 export const emptyUserForm: UserForm = {
   firstName: '',
   initials: '',
@@ -26,39 +28,42 @@ export const emptyUserForm: UserForm = {
   passwordNeverExpires: false,
 };
 
-/** What keeps a page from being left; each has a text of its own. */
+/** A validation error, which is also a translation key. */
 export type UserFormProblem =
   | 'fullNameMissing'
   | 'logonNameMissing'
   | 'passwordsDiffer'
   | 'mustChangeAndNeverExpires';
 
-/** Changes the form. The full name follows its parts as long as nobody wrote another. */
+/** Applies a patch. The full name is derived from its parts unless the user has edited it. */
 export function changeUserForm(form: UserForm, patch: Partial<UserForm>): UserForm {
   const next = { ...form, ...patch };
   if ('fullName' in patch || form.fullName !== composedName(form)) return next;
   return { ...next, fullName: composedName(next) };
 }
 
-/** `First I. Last` from what is filled in. */
+/** Builds `First I. Last` from the parts that are filled in. */
 export function composedName(form: UserForm): string {
   const initials = form.initials.trim();
   const parts = [form.firstName.trim(), initials === '' ? '' : `${initials}.`, form.lastName.trim()];
   return parts.filter((part) => part !== '').join(' ');
 }
 
-/** The logon name of old, `CORP\name`: at most 20 characters. */
+/** Returns the pre-Windows 2000 logon name, which is limited to 20 characters. */
 export function oldLogonName(form: UserForm): string {
   return form.logonName.trim().slice(0, 20);
 }
 
-/** What is wrong with the names, or null. */
+/** Returns the validation error on the names page, or null. */
 export function nameProblem(form: UserForm): UserFormProblem | null {
   if (form.fullName.trim() === '') return 'fullNameMissing';
   return form.logonName.trim() === '' ? 'logonNameMissing' : null;
 }
 
-/** What is wrong with the password page, or null. The two boxes exclude each other, as in the product. */
+/**
+ * Returns the validation error on the password page, or null. As in Windows, the two options are mutually
+ * exclusive.
+ */
 export function passwordProblem(
   form: Pick<UserForm, 'mustChangePassword' | 'passwordNeverExpires'> &
     Partial<Pick<UserForm, 'password' | 'confirmation'>>,
@@ -67,7 +72,6 @@ export function passwordProblem(
   return form.mustChangePassword && form.passwordNeverExpires ? 'mustChangeAndNeverExpires' : null;
 }
 
-/** The command that Finish gives. */
 export function createUserCommand(form: UserForm): CommandOf<'createUser'> {
   return {
     type: 'createUser',

@@ -23,7 +23,7 @@ export interface UserWizardProps {
   readonly onClose: () => void;
 }
 
-/** New Object - User: names, password, summary; ends in `createUser` (L-47). */
+/** The New Object - User wizard, which creates a domain account (L-47). */
 export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizardProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const wizard = useWizardMachine(
@@ -35,11 +35,11 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
   const [problem, setProblem] = useState<Problem | null>(null);
   const { fields } = wizard;
   const change = (patch: Partial<UserForm>) => wizard.change(changeUserForm(fields, patch));
-  const judge = (id: UserPage, own: UserFormProblem | null) => () => {
-    const refusal = wizard.refusalOn(id);
-    if (own !== null) setProblem({ own });
-    else if (refusal !== null) setProblem({ refusal });
-    return own === null && refusal === null;
+  const judge = (id: UserPage, formError: UserFormProblem | null) => () => {
+    const rejection = wizard.refusalOn(id);
+    if (formError !== null) setProblem({ formError });
+    else if (rejection !== null) setProblem({ rejection });
+    return formError === null && rejection === null;
   };
   const names = nameProblem(fields);
   const pages: readonly WizardPage[] = [
@@ -80,15 +80,17 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
       />
       {problem === null ? null : (
         <MessageBox kind="warning" title={t('users.title')} onAnswer={() => setProblem(null)}>
-          {'own' in problem ? t(`users.problem.${problem.own}`) : textOfReason(problem.refusal)}
+          {'formError' in problem ? t(`users.problem.${problem.formError}`) : textOfReason(problem.rejection)}
         </MessageBox>
       )}
     </>
   );
 }
 
-/** What stands in the way of the next page: the form's own reason, or the engine's. */
-type Problem = { readonly own: UserFormProblem } | { readonly refusal: Parameters<typeof textOfReason>[0] };
+/** An error that blocks Next, from either form validation or the engine. */
+type Problem =
+  | { readonly formError: UserFormProblem }
+  | { readonly rejection: Parameters<typeof textOfReason>[0] };
 
 interface PageProps {
   readonly fields: UserForm;

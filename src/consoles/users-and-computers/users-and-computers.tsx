@@ -35,7 +35,7 @@ interface ListRow {
   readonly account: string | null;
 }
 
-/** Active Directory Users and Computers of the domain, as seen from this server. */
+/** The Active Directory Users and Computers console. */
 export function UsersAndComputers({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session, node);

@@ -10,7 +10,7 @@ export interface SelectPageProps {
   readonly onChange: (chosen: readonly WindowsComponent[]) => void;
 }
 
-/** The components by the part of Windows that they belong to, each with what it is for; those that are there are ticked and grey. */
+/** Lists the components by group, with descriptions. Installed components are selected and disabled. */
 export function SelectPage({ node, chosen, onChange }: SelectPageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
@@ -27,8 +27,8 @@ export function SelectPage({ node, chosen, onChange }: SelectPageProps): ReactNo
                 key={component}
                 component={component}
                 isInstalled={node.windowsComponents.includes(component)}
-                isTicked={chosen.includes(component)}
-                onChange={(isTicked) => onChange(changedChoice(chosen, component, isTicked))}
+                isSelected={chosen.includes(component)}
+                onChange={(isSelected) => onChange(changedChoice(chosen, component, isSelected))}
               />
             ))}
           </fieldset>
@@ -42,19 +42,19 @@ export function SelectPage({ node, chosen, onChange }: SelectPageProps): ReactNo
 function ComponentBox({
   component,
   isInstalled,
-  isTicked,
+  isSelected,
   onChange,
 }: {
   component: WindowsComponent;
   isInstalled: boolean;
-  isTicked: boolean;
-  onChange: (isTicked: boolean) => void;
+  isSelected: boolean;
+  onChange: (isSelected: boolean) => void;
 }): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'events']);
   return (
     <div className="k-component">
       <CheckBox
-        isChecked={isInstalled || isTicked}
+        isChecked={isInstalled || isSelected}
         isDisabled={isInstalled}
         reason={isInstalled ? t('components.installed') : undefined}
         onChange={onChange}

@@ -14,7 +14,10 @@ import '../shared/windows-consoles.css';
 
 type Page = 'select' | 'progress' | 'completing';
 
-/** Windows Components Wizard of one server: adds what Exchange Setup asks for (E-33). Closing the window does not stop a run. */
+/**
+ * The Windows Components Wizard, which installs Exchange's prerequisites (E-33). Installation continues if
+ * the window is closed.
+ */
 export function WindowsComponents({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);

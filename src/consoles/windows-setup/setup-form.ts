@@ -2,7 +2,7 @@ import type { CommandOf, ReasonCode, WindowsEdition, World } from '#domain';
 import { windowsEditions } from '#domain/selectors';
 import { required, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
 
-/** What Windows Setup asks for. */
+/** The input fields of Windows Setup. */
 export interface SetupFields {
   readonly edition: WindowsEdition;
   readonly name: string;
@@ -11,18 +11,19 @@ export interface SetupFields {
   readonly workgroup: string;
 }
 
-/** Its pages in order, up to where it works by itself. */
+/** The interactive pages of Windows Setup, in order. */
 export const setupPages = ['cd', 'identity', 'network', 'summary'] as const;
 
-/** One of them. */
 export type SetupPage = (typeof setupPages)[number];
 
-/** The CDs in the room, the cheapest first: nothing says which one is right (L-1 to L-4). */
+/**
+ * Lists the available editions, cheapest first, so that the order does not reveal the right one (L-1 to L-4).
+ */
 export function cdsOf({ windowsCds = [] }: World): readonly WindowsEdition[] {
   return windowsEditions.filter((edition) => windowsCds.includes(edition));
 }
 
-/** Setup as it opens: the first CD, the name that stands on the server, the workgroup that Windows proposes. */
+/** Returns the initial wizard state: the first edition, the server's label and the default workgroup. */
 export function newSetup(world: World, node: string): WizardState<SetupFields, SetupPage> {
   const edition = cdsOf(world)[0] ?? 'standard';
   return {
@@ -31,7 +32,6 @@ export function newSetup(world: World, node: string): WizardState<SetupFields, S
   };
 }
 
-/** The command that Setup begins to work with. */
 export function setupCommand(
   node: string,
   { edition, name, password, workgroup }: SetupFields,
@@ -46,7 +46,7 @@ const nameCodes: readonly ReasonCode[] = [
   'name.taken',
 ];
 
-/** Which page may go on when. */
+/** Defines the Windows Setup wizard, which submits `installWindows`. */
 export function windowsSetup(node: string): WizardSpec<SetupFields, SetupPage> {
   return {
     pagesOf: () => setupPages,
@@ -62,7 +62,6 @@ export function windowsSetup(node: string): WizardSpec<SetupFields, SetupPage> {
   };
 }
 
-/** Both fields for the password hold the same. */
 export function passwordsAgree({ password, confirmation }: SetupFields): boolean {
   return password === confirmation;
 }

@@ -5,10 +5,10 @@ import { formatDuration, formatPercent } from '#i18n';
 import { ProgressBar } from '#ui';
 import { type RunProgress, runProgress } from '../shared/run-progress.ts';
 
-/** What Setup does before its first restart: letters on blue, no windows yet. */
+/** The steps that run in text mode, before Setup's first restart. */
 const textSteps: readonly JobStep[] = ['windows.formatting', 'windows.copyFiles'];
 
-/** Windows Setup at work, from its row in the world: the text mode first, then the graphical part. */
+/** Shows the progress of Windows Setup, first in text mode and then in graphical mode. */
 export function SetupProgress({ job, now }: { job: Job; now: number }): ReactNode {
   const progress = runProgress(job, now);
   const step = progress.steps.find(({ status }) => status === 'running')?.code ?? 'windows.finishing';

@@ -22,7 +22,10 @@ import { SetupProgress } from './setup-progress.tsx';
 import '../shared/windows-consoles.css';
 import './windows-setup.css';
 
-/** Windows Setup: the whole screen of a bare server, or a window of the Windows that it will replace (L-1 to L-4). Ends in `installWindows`. */
+/**
+ * The Windows Setup wizard (L-1 to L-4). It runs full screen on a bare server, or in a window when replacing
+ * an existing installation.
+ */
 export function WindowsSetup({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);
@@ -133,7 +136,10 @@ function IdentityPage({ fields, change }: PageProps): ReactNode {
   );
 }
 
-/** Typical settings, a workgroup: the addresses of a node are set in Network Connections, and only with them a domain can be reached. */
+/**
+ * Offers only typical settings and a workgroup. Joining a domain requires IP addresses, which are configured
+ * later in Network Connections.
+ */
 function NetworkPage({ fields, change }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (

@@ -1,14 +1,14 @@
 import type { Command, CommandOf, Reason, ReasonCode, Verdict } from '#domain';
 
-/** What the Add Nodes wizard asks for (U-22). */
+/** The input fields of the Add Nodes wizard (U-22). */
 export interface AddNodesFields {
-  /** What stands in the Computer name box, not yet added. */
+  /** The text in the Computer name box that has not been added to the list yet. */
   readonly typed: string;
   readonly nodes: readonly string[];
   readonly password: string;
 }
 
-/** Its pages in order. */
+/** The wizard's pages, in order. */
 export const addNodesPages = [
   'welcome',
   'computers',
@@ -19,7 +19,6 @@ export const addNodesPages = [
   'completing',
 ] as const;
 
-/** A page of the Add Nodes wizard. */
 export type AddNodesPage = (typeof addNodesPages)[number];
 
 const pageOfReason: Partial<Readonly<Record<ReasonCode, AddNodesPage>>> = {
@@ -44,15 +43,14 @@ const pageOfReason: Partial<Readonly<Record<ReasonCode, AddNodesPage>>> = {
   'account.mustChangePassword': 'account',
 };
 
-/** The wizard as it opens. */
 export const emptyAddNodes: AddNodesFields = { typed: '', nodes: [], password: '' };
 
-/** The command for one of the chosen computers: the wizard sends one each, one after the other. */
+/** Builds the command for one selected computer. The wizard adds the computers one at a time. */
 export function addNodeCommand(fields: AddNodesFields, node: string): CommandOf<'addNode'> {
   return { type: 'addNode', node, password: fields.password };
 }
 
-/** Why the typed computer cannot join the list: only what belongs to the page of computers counts. */
+/** Returns why the typed computer cannot be added to the list, or null. Ignores errors on later pages. */
 export function typedRefusal(fields: AddNodesFields, query: (command: Command) => Verdict): Reason | null {
   const typed = fields.typed.trim();
   if (typed === '') return { reason: 'name.empty', params: {} };
@@ -61,7 +59,7 @@ export function typedRefusal(fields: AddNodesFields, query: (command: Command) =
   return refusalUpTo('computers', fields, [typed], query);
 }
 
-/** Why Next is not available on a page. */
+/** Returns why Next is disabled on a page, or null if it is enabled. */
 export function addNodesRefusal(
   page: AddNodesPage,
   fields: AddNodesFields,
@@ -72,12 +70,11 @@ export function addNodesRefusal(
   return refusalUpTo(page, fields, fields.nodes, query);
 }
 
-/** The list with the typed computer in it, and the box empty again. */
+/** Adds the typed computer name to the list and clears the text box. */
 export function addTyped(fields: AddNodesFields): AddNodesFields {
   return { ...fields, typed: '', nodes: [...fields.nodes, fields.typed.trim().toUpperCase()] };
 }
 
-/** The list without this computer. */
 export function removeNode(fields: AddNodesFields, node: string): AddNodesFields {
   return { ...fields, nodes: fields.nodes.filter((other) => other !== node) };
 }

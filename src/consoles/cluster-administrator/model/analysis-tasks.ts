@@ -1,11 +1,11 @@
 import type { AnalysisCode, AnalysisStatus, AnalysisTask } from '#domain/selectors';
 
-/** How many steps the visible run has: one for each finding. */
+/** Counts the findings (leaf tasks). The progress animation has one step per finding. */
 export function findingCount(tasks: readonly AnalysisTask[]): number {
   return tasks.reduce((sum, task) => sum + (isLeaf(task) ? 1 : findingCount(task.children)), 0);
 }
 
-/** A task while the analysis runs: known up to a certain finding, waiting after it. */
+/** An analysis task as displayed during the progress animation. */
 export interface RunningTask {
   readonly id: string;
   readonly code: AnalysisCode;
@@ -14,7 +14,9 @@ export interface RunningTask {
   readonly children: readonly RunningTask[];
 }
 
-/** The tasks as they look once `done` findings are in. Headings show the worst of what is known below them. */
+/**
+ * Returns the task tree with the first `done` findings revealed. Headings summarize their children's status.
+ */
 export function runningTasks(tasks: readonly AnalysisTask[], done: number): readonly RunningTask[] {
   let left = done;
   const visit = (task: AnalysisTask): RunningTask => {
@@ -30,7 +32,6 @@ export function runningTasks(tasks: readonly AnalysisTask[], done: number): read
   return tasks.map(visit).map(withoutWaiting);
 }
 
-/** The worst status of all. */
 export function worstOf(tasks: readonly AnalysisTask[]): AnalysisStatus {
   if (tasks.some((task) => task.status === 'error')) return 'error';
   return tasks.some((task) => task.status === 'warning') ? 'warning' : 'ok';
@@ -48,7 +49,7 @@ function statusOver(children: readonly RunningTask[]): RunningTask['status'] {
   return has('warning') ? 'warning' : 'ok';
 }
 
-/** What has not begun is not shown below a heading; the headings themselves are. */
+/** Hides the descendants of a task that have not started yet. */
 function withoutWaiting(task: RunningTask): RunningTask {
   const children = task.children.filter((child) => child.status !== 'waiting').map(withoutWaiting);
   return { ...task, children };

@@ -25,7 +25,7 @@ import {
   newResourceSpec,
 } from './new-resource.ts';
 
-/** The wizard that ends in `configureApplication`. */
+/** Defines the Cluster Application wizard, which submits `configureApplication`. */
 export const applicationSpec: WizardSpec<ApplicationFields, ApplicationPage> = {
   pagesOf: applicationPages,
   commandOf: (fields) => applicationCommand(withAnyName(fields)),
@@ -33,7 +33,10 @@ export const applicationSpec: WizardSpec<ApplicationFields, ApplicationPage> = {
   missingOn: missingFields,
 };
 
-/** The type is chosen before the resource has a name, and an empty one would be all that the engine minds. */
+/**
+ * Supplies a placeholder resource name. The type is selected before the name is entered, and an empty name
+ * would hide every other validation error.
+ */
 function withAnyName(fields: ApplicationFields): ApplicationFields {
   const { application } = fields;
   if (application.resource.trim() !== '') return fields;
@@ -41,7 +44,6 @@ function withAnyName(fields: ApplicationFields): ApplicationFields {
   return { ...fields, application: { ...application, resource } };
 }
 
-/** The one command that the wizard sends. */
 export function applicationCommand(fields: ApplicationFields): CommandOf<'configureApplication'> {
   return {
     type: 'configureApplication',
@@ -85,7 +87,7 @@ function newPart(
   return { resource, description: description.trim(), possibleOwners: [...possibleOwners], parameters };
 }
 
-/** Only what is another than the group has by itself. */
+/** Returns only the policy settings that differ from the group's original values. */
 function changedPolicy(fields: ApplicationFields): NewVirtualServerFields['policy'] {
   const [before, after] = [groupBefore(fields), chosenGroup(fields)];
   const differs = (key: 'preferredOwners' | 'failback'): boolean =>
@@ -124,15 +126,15 @@ function missingFields(page: ApplicationPage, fields: ApplicationFields): Reason
   }
 }
 
-/** The page has its own word for an address that is not there yet; the engine would name the parameter. */
+/** Reports an empty address as invalid, because the engine's message would show the raw parameter name. */
 function missingAddress(address: string): Reason | null {
   return address === '' ? { reason: 'address.invalid', params: { address } } : null;
 }
 
-/** Parameters that stand on the page of the access; the others are advanced properties. */
+/** The parameters on the Access Information page. All others are advanced properties. */
 const accessParameters: readonly unknown[] = ['address', 'networkName'];
 
-/** The page on which a refusal can be put right; the engine says which of the parts it minds. */
+/** Returns the page on which the user can fix a rejection, based on the `part` that the engine reports. */
 function pageOfRefusal(
   reason: ReasonCode,
   fields: ApplicationFields,
@@ -161,7 +163,7 @@ function pageOfRefusal(
   }
 }
 
-/** Preferred owners are an advanced property; a group that is gone is chosen anew. */
+/** A missing group must be selected again. Preferred owners are fixed in the advanced properties. */
 const ownerPage = (reason: ReasonCode): ApplicationPage =>
   reason === 'group.unknown' ? 'resourceGroup' : 'advanced';
 

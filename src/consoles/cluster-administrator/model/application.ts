@@ -15,25 +15,25 @@ import { type NewResourceFields, newResource, newResourcePages } from './new-res
 
 type GroupDrafts = Readonly<Record<string, GroupDraft>>;
 
-/** What can be said of the IP Address or the Network Name besides their own parameters. */
+/** The General tab settings of the new IP Address or Network Name resource. */
 export interface PartDraft {
-  /** Null = as the group's name has it. */
+  /** The resource name, or null to derive it from the group name. */
   readonly resource: string | null;
   readonly description: string;
   readonly possibleOwners: readonly string[];
 }
 
-/** What the Cluster Application wizard asks for (U-25). */
+/** The input fields of the Cluster Application wizard (U-25). */
 export interface ApplicationFields {
   readonly server: 'new' | 'existing';
-  /** The group that is a virtual server already. */
+  /** The name of a group that is already a virtual server. */
   readonly existingServer: string;
   readonly groupChoice: 'new' | 'existing';
-  /** The group that becomes a virtual server. */
+  /** The name of the group to turn into a virtual server. */
   readonly existingGroup: string;
-  /** Each group as it was when the wizard opened, by its name; a new one under the empty name. */
+  /** Each group's settings when the wizard opened, by group name. The empty name denotes a new group. */
   readonly groups: GroupDrafts;
-  /** The same as it was changed on the pages: another choice and back forgets nothing. */
+  /** Edited settings by group name, so that edits survive switching to another group and back. */
   readonly changedGroups: GroupDrafts;
   readonly ip: PartDraft;
   readonly name: PartDraft;
@@ -45,17 +45,16 @@ export interface ApplicationFields {
   readonly requireDns: boolean;
   readonly requireKerberos: boolean;
   readonly wantsApplication: boolean;
-  /** The application's resource, asked for as New Resource does; its group is the virtual server's. */
+  /** The New Resource fields for the application resource, which goes in the virtual server's group. */
   readonly application: NewResourceFields;
 }
 
-/** Pages of New Resource that come after the dependencies, for the types that have some. */
+/** The type-specific pages that follow Dependencies in the New Resource wizard. */
 export type TypePage = Exclude<
   ReturnType<typeof newResourcePages>[number],
   'resource' | 'owners' | 'dependencies' | 'summary'
 >;
 
-/** A page of the wizard; which ones there are depends on what was chosen. */
 export type ApplicationPage =
   | 'welcome'
   | 'server'
@@ -76,7 +75,7 @@ function isTypePage(page: ReturnType<typeof newResourcePages>[number]): page is 
   return page !== 'resource' && page !== 'owners' && page !== 'dependencies' && page !== 'summary';
 }
 
-/** Pages for what was chosen so far. */
+/** Returns the wizard's pages for the current selections. */
 export function applicationPages(fields: ApplicationFields): readonly ApplicationPage[] {
   return [
     'welcome',
@@ -95,18 +94,18 @@ export function applicationPages(fields: ApplicationFields): readonly Applicatio
   ];
 }
 
-/** What is said of the group that the virtual server gets. */
+/** Returns the settings of the virtual server's group, including any edits. */
 export function chosenGroup(fields: ApplicationFields): GroupDraft {
   const key = usedGroup(fields);
   return fields.changedGroups[key] ?? groupBefore(fields);
 }
 
-/** The same before anything was said. */
+/** Returns the settings of the virtual server's group before any edits. */
 export function groupBefore(fields: ApplicationFields): GroupDraft {
   return fields.groups[usedGroup(fields)] ?? newGroupDraft;
 }
 
-/** The fields with something else said of the group. */
+/** Returns a field update that applies `part` to the selected group's settings. */
 export function changeGroup(
   fields: ApplicationFields,
   part: Partial<GroupDraft>,
@@ -115,7 +114,7 @@ export function changeGroup(
   return { changedGroups: { ...fields.changedGroups, [usedGroup(fields)]: changed } };
 }
 
-/** An address brings the network in whose subnet it lies, and a network its mask. */
+/** Extends a field update with the network and subnet mask that match its address or network. */
 export function withNetwork(world: World, change: Partial<ApplicationFields>): Partial<ApplicationFields> {
   const network =
     change.network === undefined
@@ -124,12 +123,12 @@ export function withNetwork(world: World, change: Partial<ApplicationFields>): P
   return network === undefined ? change : { network: network.name, mask: network.mask, ...change };
 }
 
-/** Name of the group of the virtual server, as it will be. */
+/** Returns the name that the virtual server's group will have. */
 export function serverGroup(fields: ApplicationFields): string {
   return fields.server === 'existing' ? fields.existingServer : chosenGroup(fields).name.trim();
 }
 
-/** Names of the two resources that make a group a virtual server; those of the product end in their type. */
+/** Returns the IP Address and Network Name resource names. As in Windows, the defaults end with the type. */
 export function partNames(fields: ApplicationFields): { readonly ip: string; readonly name: string } {
   const group = chosenGroup(fields).name.trim();
   return {
@@ -138,7 +137,7 @@ export function partNames(fields: ApplicationFields): { readonly ip: string; rea
   };
 }
 
-/** Names of the resources that the application's may depend on: what its group has, and what the wizard makes (R-21). */
+/** Lists possible dependencies: the group's existing resources and those that the wizard creates (R-21). */
 export function applicationDependencies(world: World, fields: ApplicationFields): readonly string[] {
   const used = fields.server === 'existing' ? fields.existingServer : usedGroup(fields);
   const group = groupNamed(world, used);
@@ -148,15 +147,15 @@ export function applicationDependencies(world: World, fields: ApplicationFields)
   return [...there, ip, name];
 }
 
-/** The group that is there and is used; empty = a new one. */
+/** Returns the name of the selected existing group, or an empty string for a new group. */
 export function usedGroup(fields: ApplicationFields): string {
   return fields.groupChoice === 'new' ? '' : fields.existingGroup;
 }
 
-/** A new group as the engine makes it. */
+/** The engine's defaults for a new group. */
 const newGroupDraft: GroupDraft = { name: '', description: '', preferredOwners: [], ...newGroupPolicy };
 
-/** The wizard as it opens on a group; empty = on none. */
+/** Returns the initial wizard state. `group` is the selected group's name, or empty if none is selected. */
 export function newApplication(world: World, group: string): WizardState<ApplicationFields, ApplicationPage> {
   const found = groupNamed(world, group);
   const isServer = found !== undefined && isVirtualServer(world, found);

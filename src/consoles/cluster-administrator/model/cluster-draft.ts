@@ -1,17 +1,17 @@
 import type { Command, Resource, Verdict, World } from '#domain';
 import { rows } from '#domain/selectors';
 
-/** What the property sheet of the cluster holds (U-30). */
+/** The editable values on the cluster's property sheet (U-30). */
 export interface ClusterDraft {
   readonly name: string;
-  /** Name of the resource. */
+  /** The name of the quorum resource. */
   readonly quorum: string;
   readonly maxLogSizeKb: number;
-  /** Names of all networks, first first; the sheet lists those for internal use. */
+  /** All network names, highest priority first. The sheet lists only networks enabled for internal use. */
   readonly networks: readonly string[];
 }
 
-/** The sheet as it opens; null while there is no cluster. */
+/** Returns the sheet's initial values, or null if there is no cluster. */
 export function clusterDraft(world: World): ClusterDraft | null {
   const { cluster } = world;
   if (cluster === null) return null;
@@ -25,7 +25,7 @@ export function clusterDraft(world: World): ClusterDraft | null {
   };
 }
 
-/** Commands that make the cluster what the sheet says: nothing that is unchanged, the new name last. */
+/** Returns the commands that apply the changed values. A rename comes last. */
 export function clusterCommands(world: World, draft: ClusterDraft): readonly Command[] {
   const before = clusterDraft(world);
   if (before === null) return [];
@@ -43,7 +43,7 @@ export function clusterCommands(world: World, draft: ClusterDraft): readonly Com
   return commands.filter((command) => command !== null);
 }
 
-/** Resources that the engine would take as the quorum, now or once they are online: only the type can rule one out (R-56). */
+/** Lists the resources whose type can hold the quorum, even if they are currently offline (R-56). */
 export function quorumCandidates(world: World, query: (command: Command) => Verdict): readonly Resource[] {
   return rows(world, 'resource').filter((resource) => {
     const verdict = query({ type: 'setQuorum', resource: resource.name });
@@ -51,13 +51,13 @@ export function quorumCandidates(world: World, query: (command: Command) => Verd
   });
 }
 
-/** Names of the networks that carry the cluster's own traffic, in the order of the draft (W-38). */
+/** Lists the names of the networks that carry internal cluster traffic, in the draft's order (W-38). */
 export function internalNetworks(world: World, draft: ClusterDraft): readonly string[] {
   const internal = rows(world, 'network').filter(({ role }) => role === 'internal' || role === 'all');
   return draft.networks.filter((name) => internal.some((network) => network.name === name));
 }
 
-/** All networks with one of those that are listed moved up (-1) or down (1) among them; the others keep their places. */
+/** Swaps a network with its previous (-1) or next (1) neighbor in `listed`. Unlisted networks do not move. */
 export function moveNetwork(
   networks: readonly string[],
   listed: readonly string[],

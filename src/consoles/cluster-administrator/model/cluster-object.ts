@@ -19,7 +19,7 @@ export type ClusterObject =
   | { readonly kind: 'activeResources'; readonly node: NodeId }
   | { readonly kind: 'nodeInterfaces'; readonly node: NodeId };
 
-/** Key of an object in a list: the same object always has the same one. */
+/** Returns a stable list key for an object. */
 export function objectKey(object: ClusterObject): string {
   switch (object.kind) {
     case 'group':
@@ -40,13 +40,13 @@ export function objectKey(object: ClusterObject): string {
   }
 }
 
-/** What an icon shows besides the kind (U-7): colour and form, never colour alone. */
+/** A status overlay on an icon (U-7). Badges differ in shape as well as color. */
 export type Badge = 'error' | 'offline' | 'warning' | 'paused' | 'pending';
 
-/** Text of the world as it is, or a text of ours by its key. */
+/** Either literal text from the simulation or a translation key. */
 export type Label = { readonly text: string } | { readonly key: `folder.${FolderName}` };
 
-/** Fixed folders of the tree. */
+/** The fixed folders in the tree. */
 export type FolderName =
   | 'groups'
   | 'resources'

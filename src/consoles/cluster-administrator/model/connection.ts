@@ -11,22 +11,21 @@ import {
   resourceState,
 } from '#domain/selectors';
 
-/** Through whom Cluster Administrator talks to the cluster. */
+/** The target of Cluster Administrator's connection. */
 export type Connection =
-  /** To one node: lost when its Cluster service ends. */
+  /** A specific node. The connection is lost when its Cluster service stops. */
   | { readonly kind: 'node'; readonly node: NodeId }
-  /** To the cluster's name: follows the group that holds it. */
+  /** The cluster name. The connection follows the group that contains the Network Name resource. */
   | { readonly kind: 'cluster' };
 
-/** Why no connection came about (C-12). */
+/** The reason that a connection failed (C-12). */
 export type ConnectionProblem = 'noSuchCluster' | 'notAMember' | 'serviceNotRunning' | 'unreachable';
 
-/** The answer to a wish to connect. */
 export type ConnectionAttempt =
   | { readonly ok: true; readonly connection: Connection }
   | { readonly ok: false; readonly problem: ConnectionProblem };
 
-/** Looks up what was typed: `.` is this computer, else the name of a node or of the cluster (U-20). */
+/** Connects by node name or cluster name. `.` means the local computer (U-20). */
 export function connect(world: World, from: ComputerNode, typed: string): ConnectionAttempt {
   const name = typed.trim();
   const node = name === '.' ? from : nodeNamed(world, name);
@@ -36,7 +35,7 @@ export function connect(world: World, from: ComputerNode, typed: string): Connec
   return answer(world, from, { kind: 'cluster' });
 }
 
-/** What is wrong with a connection at this instant; null while it holds. */
+/** Returns the current problem with a connection, or null if it works. */
 export function connectionProblem(
   world: World,
   from: ComputerNode,
@@ -49,14 +48,14 @@ export function connectionProblem(
   return isActive(world, node.id) ? null : 'serviceNotRunning';
 }
 
-/** Names to propose in Open Connection: the cluster and its nodes. */
+/** Lists the names that Open Connection suggests: the local computer, the cluster and its nodes. */
 export function knownTargets(world: World): readonly string[] {
   const cluster = clusterNetworkName(world);
   if (cluster === null) return ['.'];
   return ['.', cluster, ...members(world).map((node) => node.name)];
 }
 
-/** The clusters that Browse finds from this computer: those whose name answers. */
+/** Lists the clusters for the Browse dialog, which are those reachable by name from this computer. */
 export function clustersInDomain(world: World, from: ComputerNode): readonly string[] {
   const name = clusterNetworkName(world);
   return name !== null && connect(world, from, name).ok ? [name] : [];
@@ -67,7 +66,7 @@ function answer(world: World, from: ComputerNode, connection: Connection): Conne
   return problem === null ? { ok: true, connection } : { ok: false, problem };
 }
 
-/** The node on which the cluster's own network name is online; nobody answers to the name while it is not. */
+/** Returns the node that hosts the cluster's Network Name resource, or undefined if it is not online. */
 function clusterNameHolder(world: World): ComputerNode | undefined {
   const name = clusterNameResource(world);
   if (name === undefined || resourceState(world, name.id) !== 'Online') return undefined;

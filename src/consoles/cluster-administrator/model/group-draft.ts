@@ -1,6 +1,6 @@
 import type { Command, Failback, Group, World } from '#domain';
 
-/** What the property sheet of a group holds (U-31). */
+/** The editable values on a group's property sheet (U-31). */
 export interface GroupDraft {
   readonly name: string;
   readonly description: string;
@@ -11,7 +11,6 @@ export interface GroupDraft {
   readonly failback: Failback;
 }
 
-/** The sheet as it opens. */
 export function groupDraft(world: World, group: Group): GroupDraft {
   return {
     name: group.name,
@@ -23,7 +22,7 @@ export function groupDraft(world: World, group: Group): GroupDraft {
   };
 }
 
-/** Commands that make the group what the sheet says: nothing that is unchanged, the new name last. */
+/** Returns the commands that apply the changed values. A rename comes last. */
 export function groupCommands(world: World, group: Group, draft: GroupDraft): readonly Command[] {
   const before = groupDraft(world, group);
   const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);

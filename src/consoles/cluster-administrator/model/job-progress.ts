@@ -1,21 +1,20 @@
 import type { Job, JobId, JobStep, World } from '#domain';
 import { rows } from '#domain/selectors';
 
-/** A step of long work as a progress page shows it. */
+/** A job step as displayed on a progress page. */
 export interface ShownStep {
   readonly code: JobStep;
   readonly status: 'waiting' | 'running' | 'ok' | 'error';
 }
 
-/** How far long work has come at this instant. */
 export interface JobProgress {
   readonly steps: readonly ShownStep[];
-  /** 0 to 1, by simulated time. */
+  /** The fraction completed, from 0 to 1, based on simulated time. */
   readonly share: number;
   readonly state: Job['state'];
 }
 
-/** The newest job of a kind at a computer: the one that a command just began. */
+/** Returns the ID of the latest job of this kind on a computer. Call it after a command starts a job. */
 export function newestJob(world: World, kind: Job['jobKind'], nodeName: string): JobId | null {
   const found = rows(world, 'job').filter(
     (job) => job.jobKind === kind && world.entities.node[job.node]?.name === nodeName,
@@ -23,7 +22,7 @@ export function newestJob(world: World, kind: Job['jobKind'], nodeName: string):
   return found.at(-1)?.id ?? null;
 }
 
-/** Progress of a job; null when there is no such job. */
+/** Returns a job's progress, or null if the job does not exist. */
 export function jobProgress(world: World, id: JobId | null): JobProgress | null {
   const job = id === null ? undefined : world.entities.job[id];
   if (job === undefined) return null;

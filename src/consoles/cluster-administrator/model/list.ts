@@ -6,7 +6,7 @@ import { listedResourceTypes } from './resource-types.ts';
 import { type ShownState, shownGroup, shownInterface, shownNetwork, shownResource } from './states.ts';
 import { clusterTree, findRow } from './tree.ts';
 
-/** Columns of the list, by the key of their heading. */
+/** Identifies a list column. Each ID is also the translation key of the column heading. */
 export type ColumnId =
   | 'name'
   | 'state'
@@ -24,14 +24,14 @@ export type ColumnId =
   | 'address'
   | 'description';
 
-/** What stands in one cell: words of the world, or something to be named in the language in use. */
+/** The content of a list cell: literal text or a value to translate. */
 export type Cell =
   | Label
   | { readonly state: ShownState['key'] }
   | { readonly type: string }
   | { readonly role: NetworkRole };
 
-/** One line of the list at the right. */
+/** A row in the details pane. */
 export interface ListRow {
   readonly key: string;
   readonly object: ClusterObject;
@@ -39,7 +39,7 @@ export interface ListRow {
   readonly cells: Partial<Readonly<Record<ColumnId, Cell>>>;
 }
 
-/** The list at the right for what is selected at the left. */
+/** The contents of the details pane for the selected tree item. */
 export interface ClusterList {
   readonly columns: readonly ColumnId[];
   readonly rows: readonly ListRow[];
@@ -110,7 +110,7 @@ const makers: Partial<Readonly<Record<ClusterObject['kind'], ListMaker>>> = {
     ),
 };
 
-/** What the list shows for an object of the tree; empty while there is no cluster. */
+/** Builds the details pane for a tree item. The list is empty if there is no cluster. */
 export function clusterList(world: World, object: ClusterObject): ClusterList {
   if (world.cluster === null) return { columns: ['name'], rows: [] };
   return makers[object.kind]?.(world, object) ?? { columns: ['name'], rows: [] };

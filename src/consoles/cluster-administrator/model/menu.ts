@@ -2,7 +2,7 @@ import type { Command, Group, NodeId, Resource, Verdict, World } from '#domain';
 import { members, nodeState, resourceState, resourcesOf, rows } from '#domain/selectors';
 import type { ClusterObject } from './cluster-object.ts';
 
-/** Items of the menus, by the key of their text (U-8 to U-15). */
+/** The translation keys of the menu items (U-8 to U-15). */
 export type MenuKey =
   | 'openConnection'
   | 'new'
@@ -27,14 +27,14 @@ export type MenuKey =
   | 'stopService'
   | 'evictNode';
 
-/** An item that gives a command. */
+/** A menu action that submits an engine command. */
 export interface CommandAction {
   readonly kind: 'command';
   readonly command: Command;
   readonly question: Question | null;
 }
 
-/** What choosing an item leads to. */
+/** The action to perform when the user selects a menu item. */
 export type MenuAction =
   | CommandAction
   | { readonly kind: 'openConnection' }
@@ -45,7 +45,7 @@ export type MenuAction =
   | { readonly kind: 'rename'; readonly object: ClusterObject }
   | { readonly kind: 'properties'; readonly object: ClusterObject };
 
-/** A question that must be answered with Yes before a command goes out. */
+/** A confirmation that the user must accept before a command is submitted. */
 export interface Question {
   readonly key:
     | 'delete'
@@ -57,11 +57,11 @@ export interface Question {
     | 'removeEvs'
     | 'upgradeEvs';
   readonly name: string;
-  /** Other objects that will be hit. */
+  /** The names of other affected objects. */
   readonly others: readonly string[];
 }
 
-/** An item before it is put into words: the menu bar and the context menu show the same ones. */
+/** An untranslated menu item, shared by the menu bar and the context menus. */
 export type ModelItem =
   | { readonly kind: 'line' }
   | {
@@ -79,13 +79,13 @@ export type ModelItem =
       readonly items: readonly ModelItem[];
     };
 
-/** Asks the engine what a command would do. */
+/** Checks whether the engine would accept a command, without running it. */
 export type Query = (command: Command) => Verdict;
 
 const yes: Verdict = { ok: true, warnings: [] };
 const line: ModelItem = { kind: 'line' };
 
-/** The commands for an object; the engine's answers grey them (U-16). */
+/** Builds an object's context menu. Commands that the engine would reject are disabled (U-16). */
 export function objectMenu(world: World, object: ClusterObject, query: Query): readonly ModelItem[] {
   switch (object.kind) {
     case 'cluster':
@@ -125,7 +125,7 @@ export function objectMenu(world: World, object: ClusterObject, query: Query): r
   }
 }
 
-/** The File menu: what the object offers, and always New and Configure Application. */
+/** Builds the File menu: New and Configure Application, followed by the object's own commands. */
 export function fileMenu(world: World, object: ClusterObject, query: Query): readonly ModelItem[] {
   const own = objectMenu(world, object, query).filter((item) => item.kind === 'line' || !isMaking(item.id));
   const group = object.kind === 'group' ? (world.entities.group[object.id]?.name ?? '') : '';
@@ -136,7 +136,7 @@ export function fileMenu(world: World, object: ClusterObject, query: Query): rea
 
 const isMaking = (id: string): boolean => ['new', 'configureApplication', 'openConnection'].includes(id);
 
-/** A line stands between two items, not at an end and not beside another line. */
+/** Whether to keep the separator at index `at`. Leading, trailing and repeated separators are dropped. */
 function isBetween(items: readonly ModelItem[], at: number): boolean {
   return at > 0 && items[at - 1]?.kind !== 'line' && items.slice(at).some(({ kind }) => kind !== 'line');
 }
@@ -245,7 +245,7 @@ function nodeMenu(world: World, name: string, object: ClusterObject, query: Quer
   ];
 }
 
-/** Every resource that needs this one, directly or through others (R-23, R-27). */
+/** Returns all resources that depend on this one, directly or indirectly (R-23, R-27). */
 export function dependentsOf(world: World, resource: Resource): readonly Resource[] {
   const group = world.entities.group[resource.group];
   if (group === undefined) return [];
@@ -258,7 +258,10 @@ export function dependentsOf(world: World, resource: Resource): readonly Resourc
   return inGroup.filter((other) => other.id !== resource.id && found.has(other.id));
 }
 
-/** What dropping something does, as the menus have it: a group on a node moves, a resource on a group changes its group. Null when the drop means nothing. */
+/**
+ * Returns Move Group for a group dropped on a node, Change Group for a resource dropped on a group, and null
+ * for any other drop.
+ */
 export function dropAction(
   world: World,
   dragged: ClusterObject,
@@ -280,7 +283,9 @@ export function dropAction(
   return resource === undefined || group === undefined ? null : changeGroup(resource.name, group.name);
 }
 
-/** The node that a line of the tree or list stands for; its folders count as well. */
+/**
+ * Returns the node for a drop target, which can be the node or its Active Groups or Active Resources folder.
+ */
 function nodeOf(target: ClusterObject): NodeId | null {
   if (target.kind === 'node') return target.id;
   return target.kind === 'activeGroups' || target.kind === 'activeResources' ? target.node : null;
@@ -309,7 +314,7 @@ function configureApplication(group = ''): ModelItem {
   return opens('configureApplication', { kind: 'configureApplication', group });
 }
 
-/** What Exchange adds to the menu of a System Attendant (U-11, E-69, E-77). */
+/** Returns the items that Exchange adds to a System Attendant resource's menu (U-11, E-69, E-77). */
 function exchangeItems(
   { name, resourceType }: Resource,
   others: readonly string[],

@@ -1,18 +1,17 @@
 import type { ClusterNetwork, Command, NetworkRole } from '#domain';
 
-/** What the property sheet of a network holds (U-34). */
+/** The editable values on a network's property sheet (U-34). */
 export interface NetworkDraft {
   readonly name: string;
   readonly description: string;
   readonly role: NetworkRole;
 }
 
-/** The sheet as it opens. */
 export function networkDraft({ name, description = '', role }: ClusterNetwork): NetworkDraft {
   return { name, description, role };
 }
 
-/** The command that makes the network what the sheet says; none when nothing was changed. */
+/** Returns the command that applies the changed values, or an empty list if nothing changed. */
 export function networkCommands(network: ClusterNetwork, draft: NetworkDraft): readonly Command[] {
   const before = networkDraft(network);
   const name = draft.name.trim();

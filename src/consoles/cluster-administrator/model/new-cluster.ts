@@ -1,7 +1,7 @@
 import type { CommandOf, ReasonCode, World } from '#domain';
 import { required, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
 
-/** What the New Server Cluster wizard asks for (U-21). */
+/** The input fields of the New Server Cluster wizard (U-21). */
 export interface NewClusterFields {
   readonly domain: string;
   readonly cluster: string;
@@ -9,13 +9,13 @@ export interface NewClusterFields {
   readonly address: string;
   readonly account: string;
   readonly password: string;
-  /** Drive letter, `Local Quorum` or `Majority Node Set`; empty = what the wizard proposes (Q-1, Q-7). */
+  /** A drive letter, `Local Quorum` or `Majority Node Set`. Empty selects the default (Q-1, Q-7). */
   readonly quorumDisk: string;
-  /** Advanced (minimum) configuration. */
+  /** Whether the Advanced (minimum) configuration option is selected. */
   readonly minimum: boolean;
 }
 
-/** Its pages in order. */
+/** The wizard's pages, in order. */
 export const newClusterPages = [
   'welcome',
   'name',
@@ -28,7 +28,6 @@ export const newClusterPages = [
   'completing',
 ] as const;
 
-/** A page of the New Server Cluster wizard. */
 export type NewClusterPage = (typeof newClusterPages)[number];
 
 const pageOfReason: Partial<Readonly<Record<ReasonCode, NewClusterPage>>> = {
@@ -62,7 +61,7 @@ const pageOfReason: Partial<Readonly<Record<ReasonCode, NewClusterPage>>> = {
   'quorum.diskUnknown': 'proposed',
 };
 
-/** The wizard that ends in `createCluster`. */
+/** Defines the New Server Cluster wizard, which submits `createCluster`. */
 export const newClusterSpec: WizardSpec<NewClusterFields, NewClusterPage> = {
   pagesOf: () => newClusterPages,
   commandOf: newClusterCommand,
@@ -75,7 +74,7 @@ export const newClusterSpec: WizardSpec<NewClusterFields, NewClusterPage> = {
   },
 };
 
-/** The wizard as it opens on a server's desktop. */
+/** Returns the initial wizard state, with `node` proposed as the first node. */
 export function newCluster(world: World, node: string): WizardState<NewClusterFields, NewClusterPage> {
   return {
     page: 'welcome',
@@ -92,7 +91,6 @@ export function newCluster(world: World, node: string): WizardState<NewClusterFi
   };
 }
 
-/** The one command that the wizard sends. */
 export function newClusterCommand(fields: NewClusterFields): CommandOf<'createCluster'> {
   return {
     type: 'createCluster',

@@ -1,7 +1,7 @@
 import type { CommandOf } from '#domain';
 import { required, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
 
-/** What the New Group wizard asks for (U-23). */
+/** The input fields of the New Group wizard (U-23). */
 export interface NewGroupFields {
   readonly group: string;
   readonly description: string;
@@ -9,10 +9,9 @@ export interface NewGroupFields {
   readonly preferredOwners: readonly string[];
 }
 
-/** A page of the New Group wizard. */
 export type NewGroupPage = 'group' | 'owners';
 
-/** The wizard that ends in `createGroup`. */
+/** Defines the New Group wizard, which submits `createGroup`. */
 export const newGroupSpec: WizardSpec<NewGroupFields, NewGroupPage> = {
   pagesOf: () => ['group', 'owners'],
   commandOf: newGroupCommand,
@@ -20,13 +19,11 @@ export const newGroupSpec: WizardSpec<NewGroupFields, NewGroupPage> = {
   missingOn: (page, fields) => (page === 'group' ? required(fields.group) : null),
 };
 
-/** The wizard as it opens. */
 export const emptyNewGroup: WizardState<NewGroupFields, NewGroupPage> = {
   page: 'group',
   fields: { group: '', description: '', preferredOwners: [] },
 };
 
-/** The one command that the wizard sends. */
 export function newGroupCommand(fields: NewGroupFields): CommandOf<'createGroup'> {
   return {
     type: 'createGroup',

@@ -20,7 +20,7 @@ import { type ProgramPage, programPage, programParameters } from './program-para
 import { replicatedTypes } from './resource-draft.ts';
 import { knownResourceTypes } from './resource-types.ts';
 
-/** What the New Resource wizard asks for (U-24, U-26). */
+/** The input fields of the New Resource wizard (U-24, U-26). */
 export interface NewResourceFields {
   readonly resource: string;
   readonly description: string;
@@ -40,13 +40,12 @@ export interface NewResourceFields {
   readonly administrativeGroup: string;
   readonly routingGroup: string;
   readonly dataDirectory: string;
-  /** What was typed on the pages of File Share, Print Spooler and the generic types. */
+  /** The parameters entered for a File Share, Print Spooler or generic resource. */
   readonly program: ResourceParameterFields;
-  /** Root keys of Registry Replication (R-59). */
+  /** The root keys on the Registry Replication page (R-59). */
   readonly checkpoints: readonly string[];
 }
 
-/** A page of the New Resource wizard; which ones there are depends on the type. */
 export type NewResourcePage =
   | 'resource'
   | 'owners'
@@ -110,7 +109,7 @@ const pageOfReason: Partial<Readonly<Record<ReasonCode, NewResourcePage>>> = {
   'cluster.startedWithoutQuorum': 'registryReplication',
 };
 
-/** Pages of the wizard for what was chosen on its first page. */
+/** Returns the wizard's pages for the selected resource type. */
 export function newResourcePages({ resourceType }: NewResourceFields): readonly NewResourcePage[] {
   const program = programPage(resourceType);
   return [
@@ -123,7 +122,7 @@ export function newResourcePages({ resourceType }: NewResourceFields): readonly 
   ];
 }
 
-/** The wizard that ends in `createResource`. */
+/** Defines the New Resource wizard, which submits `createResource`. */
 export const newResourceSpec: WizardSpec<NewResourceFields, NewResourcePage> = {
   pagesOf: newResourcePages,
   commandOf: newResourceCommand,
@@ -141,7 +140,10 @@ export const newResourceSpec: WizardSpec<NewResourceFields, NewResourcePage> = {
   },
 };
 
-/** The wizard as it opens on a group (empty = the first one). All nodes are possible owners (R-52). */
+/**
+ * Returns the initial wizard state. An empty `group` selects the first group. All nodes start as possible
+ * owners (R-52).
+ */
 export function newResource(world: World, group: string): WizardState<NewResourceFields, NewResourcePage> {
   return {
     page: 'resource',
@@ -170,18 +172,21 @@ export function newResource(world: World, group: string): WizardState<NewResourc
   };
 }
 
-/** The first type of the list of which one more may be made. */
+/** Returns the first listed type that allows another resource to be created. */
 function firstType(world: World): ResourceTypeName {
   return knownResourceTypes(world).find((type) => mayBeMade(world, type)) ?? 'Generic Application';
 }
 
-/** Names of the resources that the new one may depend on: those of its group (R-21). */
+/** Lists the names of the group's resources, because dependencies cannot cross groups (R-21). */
 export function availableDependencies(world: World, group: string): readonly string[] {
   const found = groupNamed(world, group);
   return found === undefined ? [] : resourcesOf(world, found).map((resource) => resource.name);
 }
 
-/** What changes besides the field itself: another group has other resources, a network its mask, a disk a folder. */
+/**
+ * Extends a field update with its side effects. Changing the group clears the dependencies, changing the
+ * network sets the subnet mask, and changing the disk updates the default data directory.
+ */
 export function withFollowUps(
   world: World,
   before: NewResourceFields,
@@ -200,7 +205,9 @@ export function withFollowUps(
   };
 }
 
-/** A folder on the first disk that the System Attendant depends on (E-32); empty while there is none. */
+/**
+ * Returns a folder on the System Attendant's first disk dependency, or an empty string if it has none (E-32).
+ */
 function proposedDirectory(world: World, dependsOn: readonly string[]): string {
   const disks = dependsOn.flatMap((name) => resourceNamed(world, name)?.parameters.disk ?? []);
   const disk = disks[0] === undefined ? undefined : world.entities.disk[disks[0]];
@@ -212,14 +219,14 @@ function maskOf(world: World, network: string): string | undefined {
   return rows(world, 'network').find((row) => row.name === network)?.mask;
 }
 
-/** Networks that may carry IP Address resources: those for clients (W-2, W-3). */
+/** Lists the networks enabled for client access, which IP Address resources require (W-2, W-3). */
 export function clientNetworks(world: World): readonly string[] {
   return rows(world, 'network')
     .filter((network) => network.role === 'client' || network.role === 'all')
     .map((network) => network.name);
 }
 
-/** The one command that the wizard sends: only the parameters of the chosen type go with it. */
+/** Builds the `createResource` command, including only the parameters for the selected type. */
 export function newResourceCommand(fields: NewResourceFields): CommandOf<'createResource'> {
   const hasKeys = replicatedTypes.includes(fields.resourceType) && fields.checkpoints.length > 0;
   return {
@@ -236,7 +243,7 @@ export function newResourceCommand(fields: NewResourceFields): CommandOf<'create
   };
 }
 
-/** Type-specific parameters from the fields of all types. */
+/** Picks the parameters for the selected resource type from the wizard's fields. */
 function parametersOf(fields: NewResourceFields): ResourceParameterFields {
   switch (fields.resourceType) {
     case 'IP Address':
@@ -270,7 +277,7 @@ function programOf({ resourceType, program }: NewResourceFields): ResourceParame
   return page === undefined ? {} : programParameters(page, program);
 }
 
-/** Whether a refusal of a name is about a resource's own: it shares its reasons with the name on the network. */
+/** Whether a name error refers to the resource name. Network name errors use the same reason codes. */
 export function isAboutResource(resource: string, params: ReasonParams): boolean {
   return params['longest'] === undefined ? params['name'] === resource : params['longest'] !== 15;
 }

@@ -1,6 +1,6 @@
 import type { ResourceParameterFields, ResourceTypeName } from '#domain';
 
-/** The page of parameters that File Share, Print Spooler and the generic types have. */
+/** Identifies the Parameters page of a File Share, Print Spooler or generic resource. */
 export type ProgramPage =
   | 'fileShare'
   | 'printSpooler'
@@ -8,7 +8,6 @@ export type ProgramPage =
   | 'genericService'
   | 'genericScript';
 
-/** What the page asks for when the wizard opens. */
 const opened = {
   fileShare: { shareName: '', sharePath: '', remark: '', maxUsers: null },
   printSpooler: { spoolDirectory: '', jobCompletionTimeoutS: 160 },
@@ -30,12 +29,12 @@ const pages: { readonly [T in ResourceTypeName]?: ProgramPage } = {
   'Generic Script': 'genericScript',
 };
 
-/** The page of a type; undefined = the type has none of these. */
+/** Returns the Parameters page for a resource type, or undefined if the type uses none of these pages. */
 export function programPage(resourceType: ResourceTypeName): ProgramPage | undefined {
   return pages[resourceType];
 }
 
-/** What of the fields belongs to the type, with what nobody changed. */
+/** Returns the page's default parameters, overridden by any matching values in `fields`. */
 export function programParameters(
   page: ProgramPage,
   fields: ResourceParameterFields,

@@ -1,7 +1,7 @@
 import type { Command, World } from '#domain';
 import type { ClusterObject } from './cluster-object.ts';
 
-/** The name of an object that can be renamed; null for any other. */
+/** Returns an object's current name, or null if it cannot be renamed. */
 export function renamableName(world: World, object: ClusterObject): string | null {
   if (object.kind === 'cluster') return world.cluster?.name ?? null;
   if (object.kind === 'group') return world.entities.group[object.id]?.name ?? null;
@@ -10,7 +10,7 @@ export function renamableName(world: World, object: ClusterObject): string | nul
   return null;
 }
 
-/** The command that renames an object; null for objects without a name of their own. */
+/** Returns the command that renames an object, or null if it cannot be renamed. */
 export function renameCommand(world: World, object: ClusterObject, name: string): Command | null {
   const before = renamableName(world, object);
   if (before === null) return null;

@@ -8,7 +8,7 @@ import type {
 } from '#domain';
 import { placeOfDisk } from '#domain/selectors';
 
-/** What the property sheet of a resource holds (U-32). */
+/** The editable values on a resource's property sheet (U-32). */
 export interface ResourceDraft {
   readonly name: string;
   readonly description: string;
@@ -19,15 +19,14 @@ export interface ResourceDraft {
   readonly restartThreshold: number;
   readonly restartPeriodS: number;
   readonly pendingTimeoutS: number;
-  /** Null = the type's value (R-33). */
+  /** Null uses the resource type's interval (R-33). */
   readonly looksAliveMs: number | null;
   readonly isAliveMs: number | null;
   readonly parameters: ResourceParameterFields;
-  /** Root keys of Registry Replication (R-59). */
+  /** The root keys on the Registry Replication tab (R-59). */
   readonly checkpoints: readonly string[];
 }
 
-/** The sheet as it opens. */
 export function resourceDraft(world: World, resource: Resource): ResourceDraft {
   return {
     name: resource.name,
@@ -46,7 +45,7 @@ export function resourceDraft(world: World, resource: Resource): ResourceDraft {
   };
 }
 
-/** Parameters by names instead of ids, as commands have them. */
+/** Returns the resource's parameters with IDs replaced by names, as commands expect. */
 function namedParameters(world: World, resource: Resource): ResourceParameterFields {
   const { network, disk, ...rest } = resource.parameters;
   const place = disk === undefined ? undefined : placeOfDisk(world, disk);
@@ -58,7 +57,7 @@ function namedParameters(world: World, resource: Resource): ResourceParameterFie
   };
 }
 
-/** Commands that make the resource what the sheet says: nothing that is unchanged, the new name last. */
+/** Returns the commands that apply the changed values. A rename comes last. */
 export function resourceCommands(world: World, resource: Resource, draft: ResourceDraft): readonly Command[] {
   const before = resourceDraft(world, resource);
   const changes = changedFields(before, draft);
@@ -74,15 +73,15 @@ export function resourceCommands(world: World, resource: Resource, draft: Resour
   ];
 }
 
-/** Types whose sheet has the page Registry Replication; others are for the command line. */
+/** The types that have a Registry Replication tab. For other types, checkpoints require the command line. */
 export const replicatedTypes: readonly ResourceTypeName[] = ['Generic Application', 'Generic Service'];
 
-/** Keys of the registry do not mind case. */
+/** Registry keys are case-insensitive. */
 function hasKey(keys: readonly string[], key: string): boolean {
   return keys.some((one) => one.toLowerCase() === key.toLowerCase());
 }
 
-/** The keys with one more, or with another instead of `before`; none twice. */
+/** Adds `key` to the list without duplicating it, and removes the edited key `before` if it is present. */
 export function withRootKey(keys: readonly string[], before: string, key: string): readonly string[] {
   if (key === '') return keys;
   return [...keys.filter((one) => one !== before && !hasKey([key], one)), key];

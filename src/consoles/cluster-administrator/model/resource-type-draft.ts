@@ -1,22 +1,21 @@
 import type { Command } from '#domain';
 import type { KnownResourceType } from '#domain/selectors';
 
-/** What the property sheet of a resource type holds. */
+/** The editable values on a resource type's property sheet. */
 export interface ResourceTypeDraft {
   readonly description: string;
-  /** */
+  /** The LooksAlive poll interval. */
   readonly looksAliveMs: number;
-  /** */
+  /** The IsAlive poll interval. */
   readonly isAliveMs: number;
 }
 
-/** The sheet as it opens. */
 export function resourceTypeDraft(type: KnownResourceType): ResourceTypeDraft {
   const { description, looksAliveMs, isAliveMs } = type;
   return { description, looksAliveMs, isAliveMs };
 }
 
-/** The command that makes the type what the sheet says; none when nothing was changed. */
+/** Returns the command that applies the changed values, or an empty list if nothing changed. */
 export function resourceTypeCommands(type: KnownResourceType, draft: ResourceTypeDraft): readonly Command[] {
   const changes = {
     ...(draft.description === type.description ? {} : { description: draft.description }),

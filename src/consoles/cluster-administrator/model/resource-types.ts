@@ -1,7 +1,7 @@
 import type { ResourceTypeName, World } from '#domain';
 import { type KnownResourceType, members, resourceTypesOf } from '#domain/selectors';
 
-/** Keys of the type names in the namespace `consoles-cluadmin`. */
+/** Maps each resource type to its translation key in `consoles-cluadmin`. */
 export const resourceTypeKeys = {
   'IP Address': 'ipAddress',
   'Network Name': 'networkName',
@@ -45,7 +45,7 @@ const windowsTypes: readonly ResourceTypeName[] = [
   'WINS Service',
 ];
 
-/** Types that the cluster knows: those of Windows, and those that Exchange Setup registered on a node. */
+/** Lists the Windows resource types, plus the Exchange types if Exchange is installed on any node. */
 export function knownResourceTypes(world: World): readonly ResourceTypeName[] {
   const hasExchange = members(world).some((node) => node.exchange !== null);
   const all = Object.keys(resourceTypeKeys) as ResourceTypeName[];
@@ -53,14 +53,14 @@ export function knownResourceTypes(world: World): readonly ResourceTypeName[] {
   return [...windowsTypes, ...exchange.toSorted((a, b) => (a < b ? -1 : 1))];
 }
 
-/** Rows of the folder Resource Types: in the order of the wizard, then those that a person named. */
+/** Lists the contents of the Resource Types folder: built-in types in wizard order, then custom types. */
 export function listedResourceTypes(world: World): readonly KnownResourceType[] {
   const all = resourceTypesOf(world);
   const ofProduct = knownResourceTypes(world).flatMap((name) => all.find((type) => type.name === name) ?? []);
   return [...ofProduct, ...all.filter(({ isBuiltIn }) => !isBuiltIn)];
 }
 
-/** Whether the type came with Windows or Exchange, so that it has a name in the language in use. */
+/** Whether the type ships with Windows or Exchange and therefore has a translated name. */
 export function isBuiltInType(name: string): name is ResourceTypeName {
   return Object.hasOwn(resourceTypeKeys, name);
 }

@@ -2,7 +2,7 @@ import type { Group, NetworkId, NodeId, ResourceId, World } from '#domain';
 import { groupState, interfaceState, networkState, nodeState, resourceState, rows } from '#domain/selectors';
 import type { Badge } from './cluster-object.ts';
 
-/** Keys of the state names in the namespace `consoles-cluadmin`. */
+/** Maps each state to its translation key in `consoles-cluadmin`. */
 const stateKeys = {
   Online: 'online',
   Offline: 'offline',
@@ -21,9 +21,8 @@ const stateKeys = {
   Unreachable: 'unreachable',
 } as const;
 
-/** The name of a state as the product spells it. */
+/** A state name as Windows spells it. */
 export type StateName = keyof typeof stateKeys;
-/** Key of its text. */
 export type StateKey = (typeof stateKeys)[StateName];
 
 const badges: Partial<Readonly<Record<StateKey, Badge>>> = {
@@ -42,7 +41,7 @@ const badges: Partial<Readonly<Record<StateKey, Badge>>> = {
   unreachable: 'warning',
 };
 
-/** A state with the mark that its icon bears (U-7); null = all is well. */
+/** A state's label key and icon badge (U-7). Healthy states have a null badge. */
 export interface ShownState {
   readonly key: StateKey;
   readonly badge: Badge | null;
@@ -53,19 +52,19 @@ function shown(state: StateName): ShownState {
   return { key, badge: badges[key] ?? null };
 }
 
-/** N-1 to N-5. */
+/** Node states are defined by facts N-1 to N-5. */
 export const shownNode = (world: World, id: NodeId): ShownState => shown(nodeState(world, id));
-/** G-1 to G-6. */
+/** Group states are defined by facts G-1 to G-6. */
 export const shownGroup = (world: World, group: Group): ShownState => shown(groupState(world, group));
-/** R-3 to R-9. */
+/** Resource states are defined by facts R-3 to R-9. */
 export const shownResource = (world: World, id: ResourceId): ShownState => shown(resourceState(world, id));
-/** W-7 to W-11. */
+/** Network states are defined by facts W-7 to W-11. */
 export const shownNetwork = (world: World, id: NetworkId): ShownState => shown(networkState(world, id));
-/** W-12 to W-15. */
+/** Network interface states are defined by facts W-12 to W-15. */
 export const shownInterface = (world: World, node: NodeId, network: NetworkId): ShownState =>
   shown(interfaceState(world, node, network));
 
-/** How many groups are on their way: being brought online, taken offline or moved. */
+/** Counts the groups that are coming online, going offline or moving. */
 export function busyGroups(world: World): number {
   return rows(world, 'group').filter((group) => shownGroup(world, group).badge === 'pending').length;
 }

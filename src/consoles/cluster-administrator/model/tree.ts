@@ -3,18 +3,18 @@ import { members, rows } from '#domain/selectors';
 import { type ClusterObject, type Label, objectKey } from './cluster-object.ts';
 import { type ShownState, shownGroup, shownNetwork, shownNode } from './states.ts';
 
-/** One line of the tree at the left. */
+/** An item in the console tree. */
 export interface TreeRow {
-  /** Unique in the tree: a group under Groups and under its node has two. */
+  /** Unique within the tree. A group has different keys under Groups and under its owner node. */
   readonly key: string;
   readonly object: ClusterObject;
   readonly label: Label;
-  /** Its state and the mark for it; null for what has none. */
+  /** Null for items that have no state, such as folders. */
   readonly state: ShownState | null;
   readonly children: readonly TreeRow[];
 }
 
-/** The tree of a cluster, as U-1 to U-6 have it; null while there is no cluster. */
+/** Builds the console tree (U-1 to U-6), or returns null if there is no cluster. */
 export function clusterTree(world: World): TreeRow | null {
   if (world.cluster === null) return null;
   return {
@@ -53,7 +53,6 @@ export function clusterTree(world: World): TreeRow | null {
   };
 }
 
-/** The line with this key. */
 export function findRow(root: TreeRow, key: string): TreeRow | null {
   if (root.key === key) return root;
   for (const child of root.children) {
@@ -63,13 +62,13 @@ export function findRow(root: TreeRow, key: string): TreeRow | null {
   return null;
 }
 
-/** The child of a line that shows this object: where opening it in the list leads. */
+/** Finds the child row for an object, so that opening it in the list can select it in the tree. */
 export function childShowing(row: TreeRow, object: ClusterObject): TreeRow | null {
   const wanted = objectKey(object);
   return row.children.find((child) => objectKey(child.object) === wanted) ?? null;
 }
 
-/** What shows when everything that exists is folded out to the usual depth. */
+/** Returns the keys of the rows that start expanded: the root, Groups and each node. */
 export function initiallyExpanded(root: TreeRow): readonly string[] {
   const nodes = root.children.filter((child) => child.object.kind === 'node');
   return [root.key, 'groups', ...nodes.map((node) => node.key)];

@@ -13,7 +13,6 @@ import {
 } from '../model/cluster-draft.ts';
 import { Facts } from './facts.tsx';
 
-/** What a page of the cluster's sheet gets. */
 export interface ClusterSheetPageProps {
   readonly world: World;
   readonly commands: Commands;
@@ -21,7 +20,7 @@ export interface ClusterSheetPageProps {
   readonly change: (part: Partial<ClusterDraft>) => void;
 }
 
-/** Quorum: which resource it is, where its log lies and when that starts anew. */
+/** The Quorum tab: the quorum resource, the log location and the size at which the log resets. */
 export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const chosen = resourceNamed(world, draft.quorum);
@@ -62,7 +61,7 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
   );
 }
 
-/** Network Priority: the order in which networks carry the cluster's own traffic (W-38). */
+/** The Network Priority tab, which orders the networks used for internal cluster traffic (W-38). */
 export function NetworkPriorityPage({ world, draft, change }: ClusterSheetPageProps): ReactNode {
   const { t } = useTranslation(['consoles-cluadmin', 'ui']);
   const [selected, setSelected] = useState<string | null>(null);

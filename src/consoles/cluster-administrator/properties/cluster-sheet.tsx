@@ -8,7 +8,7 @@ import { NetworkPriorityPage, QuorumPage } from './cluster-pages.tsx';
 import { Facts } from './facts.tsx';
 import { useSheet } from './use-sheet.ts';
 
-/** Properties of the cluster: General, Quorum, Network Priority, Security (U-30). */
+/** The cluster's property sheet, with General, Quorum, Network Priority and Security tabs (U-30). */
 export function ClusterSheet(props: ClusterDialogProps): ReactNode {
   const { cluster } = props.world;
   const draft = clusterDraft(props.world);

@@ -9,7 +9,7 @@ import { Facts } from './facts.tsx';
 import { OwnersField } from './owners-field.tsx';
 import { useSheet } from './use-sheet.ts';
 
-/** Properties of a group: General, Failover, Failback (U-31). */
+/** A group's property sheet, with General, Failover and Failback tabs (U-31). */
 export function GroupSheet({
   world,
   commands,
@@ -71,7 +71,7 @@ function GeneralPage({ world, group, draft, change }: PageProps): ReactNode {
   );
 }
 
-/** What the pages of a group's policy get: also the wizard that makes the group shows them. */
+/** Props for the Failover and Failback tabs, which the Cluster Application wizard also uses. */
 interface PolicyPageProps {
   readonly draft: Pick<
     GroupDraft,
@@ -80,7 +80,7 @@ interface PolicyPageProps {
   readonly change: (part: Partial<GroupDraft>) => void;
 }
 
-/** Failover: how often within which time (P-1, P-2). */
+/** The Failover tab, which sets the failover threshold and period (P-1, P-2). */
 export function FailoverPage({ draft, change }: PolicyPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -105,7 +105,7 @@ export function FailoverPage({ draft, change }: PolicyPageProps): ReactNode {
   );
 }
 
-/** Failback: whether and when (P-3, P-4). */
+/** The Failback tab, which sets whether failback is allowed and during which hours (P-3, P-4). */
 export function FailbackPage({ draft, change }: PolicyPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { failback } = draft;

@@ -10,7 +10,7 @@ import { useSheet } from './use-sheet.ts';
 
 const usedRoles: readonly NetworkRole[] = ['client', 'internal', 'all'];
 
-/** Properties of a network: what the cluster may use it for (U-34, W-1 to W-4). */
+/** A network's property sheet, which sets its role in the cluster (U-34, W-1 to W-4). */
 export function NetworkSheet({
   world,
   commands,

@@ -5,7 +5,10 @@ import { members } from '#domain/selectors';
 import { Button, Dialog, DualListBox, TextField } from '#ui';
 
 export interface OwnersFieldProps {
-  /** Preferred owners of a group are in an order and may be none (P-5); possible owners of a resource are not. */
+  /**
+   * A group's preferred owners are ordered and optional (P-5). A resource's possible owners are unordered and
+   * required (R-52).
+   */
   readonly kind: 'preferred' | 'possible';
   readonly world: World;
   /** Node names. */
@@ -13,7 +16,7 @@ export interface OwnersFieldProps {
   readonly onChange: (owners: readonly string[]) => void;
 }
 
-/** The nodes, and Modify... to choose others. */
+/** Shows the owner nodes and a Modify button for changing them. */
 export function OwnersField({ kind, world, owners, onChange }: OwnersFieldProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [isModifying, setModifying] = useState(false);
@@ -44,7 +47,7 @@ export function OwnersField({ kind, world, owners, onChange }: OwnersFieldProps)
   );
 }
 
-/** Modify Preferred Owners, Modify Possible Owners. */
+/** The Modify Preferred Owners or Modify Possible Owners dialog. */
 function OwnersDialog({
   kind,
   world,

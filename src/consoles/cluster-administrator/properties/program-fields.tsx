@@ -36,7 +36,7 @@ const flagsOf: { readonly [P in ProgramPage]?: readonly FlagKey[] } = {
   genericService: ['useNetworkName'],
 };
 
-/** Parameters of File Share, Print Spooler and the generic types, in sheet and wizard. */
+/** The parameter inputs for File Share, Print Spooler and generic resources, in both sheet and wizard. */
 export function ProgramFields({ page, parameters, onChange }: ProgramFieldsProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -74,7 +74,7 @@ export function ProgramFields({ page, parameters, onChange }: ProgramFieldsProps
   );
 }
 
-/** As many users as there are, or a number of them. */
+/** A file share's user limit: either the maximum allowed or a specific number. */
 function UserLimit({ parameters, onChange }: Omit<ProgramFieldsProps, 'page'>): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { maxUsers = null } = parameters;

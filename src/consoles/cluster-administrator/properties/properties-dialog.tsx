@@ -9,7 +9,7 @@ import { InterfaceSheet, NodeSheet } from './read-only-sheets.tsx';
 import { ResourceSheet } from './resource-sheet.tsx';
 import { ResourceTypeSheet } from './resource-type-sheet.tsx';
 
-/** The property sheet of an object (U-30 to U-34); nothing when the object is gone. */
+/** Renders an object's property sheet (U-30 to U-34), or nothing if the object no longer exists. */
 export function PropertiesDialog({
   object,
   ...props

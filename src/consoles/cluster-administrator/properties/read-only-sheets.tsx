@@ -7,7 +7,7 @@ import { clusterInterfaces } from '../model/interfaces.ts';
 import { shownInterface, shownNode } from '../model/states.ts';
 import { Facts } from './facts.tsx';
 
-/** Properties of a node: state and version (U-33). */
+/** A node's property sheet, which shows its state and Windows version (U-33). */
 export function NodeSheet({
   world,
   computer,
@@ -29,7 +29,7 @@ export function NodeSheet({
   );
 }
 
-/** Properties of a network interface. */
+/** A network interface's property sheet. */
 export function InterfaceSheet({
   world,
   nodeId,

@@ -4,7 +4,9 @@ import { pollsOfType } from '#domain/selectors';
 import { CheckBox, GroupBox, NumberField, RadioGroup } from '#ui';
 import type { ResourceSheetPageProps } from './resource-pages.tsx';
 
-/** Advanced: restart policy, polling, pending timeout. */
+/**
+ * The Advanced tab: restart policy (R-39 to R-41), poll intervals (R-31 to R-33) and pending timeout (R-43).
+ */
 export function AdvancedPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const ofType = pollsOfType(world, resource.resourceType);

@@ -11,7 +11,6 @@ import { Facts } from './facts.tsx';
 import { OwnersField } from './owners-field.tsx';
 import { ProgramFields } from './program-fields.tsx';
 
-/** What a page of the sheet gets. */
 export interface ResourceSheetPageProps {
   readonly world: World;
   readonly resource: Resource;
@@ -19,7 +18,7 @@ export interface ResourceSheetPageProps {
   readonly change: (part: Partial<ResourceDraft>) => void;
 }
 
-/** General: name, description, possible owners, separate monitor. */
+/** The General tab: name, description, possible owners and the separate Resource Monitor option. */
 export function GeneralPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const group = world.entities.group[resource.group];
@@ -53,7 +52,7 @@ export function GeneralPage({ world, resource, draft, change }: ResourceSheetPag
   );
 }
 
-/** Dependencies: the other resources of the group. */
+/** The Dependencies tab, which offers the other resources in the same group. */
 export function DependenciesPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const group = world.entities.group[resource.group]?.name ?? '';
@@ -69,7 +68,7 @@ export function DependenciesPage({ world, resource, draft, change }: ResourceShe
   );
 }
 
-/** Parameters that the page shows; others are private properties for the command line. */
+/** The private properties that appear on the Parameters tab. The rest require the command line. */
 export const shownParameters = [
   'address',
   'mask',
@@ -84,7 +83,7 @@ export const shownParameters = [
   'dataDirectory',
 ] as const satisfies readonly (keyof ResourceParameterFields)[];
 
-/** Parameters: what is particular to the type. */
+/** The Parameters tab, which holds the type-specific settings. */
 export function ParametersPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { parameters } = draft;
@@ -127,7 +126,7 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
           value={parameters.network ?? ''}
           onChange={(network) => set({ network })}
           options={[
-            ...(parameters.network === undefined ? [{ id: '', label: '' }] : []), // I-3: its network has gone
+            ...(parameters.network === undefined ? [{ id: '', label: '' }] : []), // Network deleted (I-3).
             ...clientNetworks(world).map((name) => ({ id: name, label: name })),
           ]}
         />

@@ -10,7 +10,7 @@ import { DependenciesPage, GeneralPage, ParametersPage, shownParameters } from '
 import { RootKeys } from './root-keys.tsx';
 import { useSheet } from './use-sheet.ts';
 
-/** Properties of a resource: General, Dependencies, Advanced, Parameters (U-32), Registry Replication (R-59). */
+/** A resource's property sheet (U-32). Some types also have a Registry Replication tab (R-59). */
 export function ResourceSheet({
   world,
   commands,

@@ -8,7 +8,7 @@ import { resourceTypeLabel } from '../views/texts.ts';
 import { Facts } from './facts.tsx';
 import { useSheet } from './use-sheet.ts';
 
-/** Properties of a resource type: how often resources are asked that have no interval of their own. */
+/** A resource type's property sheet, which sets the default poll intervals for its resources. */
 export function ResourceTypeSheet({
   commands,
   resourceType,

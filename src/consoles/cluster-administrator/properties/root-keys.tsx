@@ -8,11 +8,13 @@ export interface RootKeysProps {
   readonly onChange: (keys: readonly string[]) => void;
 }
 
-/** Registry Replication, in sheet and wizard: root keys that go along with a generic application or service. */
+/**
+ * Edits the registry keys that are replicated with a Generic Application or Generic Service resource (R-59).
+ */
 export function RootKeys({ keys, onChange }: RootKeysProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [selected, setSelected] = useState<string | null>(null);
-  /** The key in the dialog: empty = a new one. */
+  /** The key being edited. Empty when adding a key, and null when the dialog is closed. */
   const [edited, setEdited] = useState<string | null>(null);
   const chosen = selected !== null && keys.includes(selected) ? selected : null;
   const missing = chosen === null ? t('properties.selectKey') : undefined;

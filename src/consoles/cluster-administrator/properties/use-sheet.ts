@@ -3,11 +3,11 @@ import type { Command } from '#domain';
 import { reasonText } from '../../shared/reason-text.ts';
 import type { Commands } from '../../shared/use-commands.tsx';
 
-/** What a property sheet needs besides its tabs. */
+/** A property sheet's draft values and button handlers. */
 export interface SheetControl<Draft> {
   readonly draft: Draft;
   readonly change: (part: Partial<Draft>) => void;
-  /** Props of the kit's sheet. */
+  /** Props to spread onto `PropertySheet`. */
   readonly frame: {
     readonly onOk: () => void;
     readonly onCancel: () => void;
@@ -18,7 +18,9 @@ export interface SheetControl<Draft> {
   };
 }
 
-/** Holds what was changed on a sheet until OK or Apply, and asks the engine whether it may be. */
+/**
+ * Holds a property sheet's edits until the user clicks OK or Apply, and validates them against the engine.
+ */
 export function useSheet<Draft extends object>(
   initial: () => Draft,
   commandsOf: (draft: Draft) => readonly Command[],

@@ -7,13 +7,13 @@ import { clustersInDomain } from '../model/connection.ts';
 
 export interface BrowseClustersProps {
   readonly world: World;
-  /** The server at whose screen one looks. */
+  /** The name of the server that the console runs on. */
   readonly node: string;
   readonly onOk: (cluster: string) => void;
   readonly onClose: () => void;
 }
 
-/** Open Connection ▸ Browse: the clusters that answer in the domain. */
+/** The Browse dialog of Open Connection, which lists the reachable clusters in the domain. */
 export function BrowseClusters({ world, node, onOk, onClose }: BrowseClustersProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const from = nodeNamed(world, node);

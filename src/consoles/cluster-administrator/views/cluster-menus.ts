@@ -5,13 +5,13 @@ import type { MenuAction, ModelItem } from '../model/menu.ts';
 import { menuEntries } from './menu-entries.tsx';
 import type { CluText } from './texts.ts';
 
-/** What the View menu switches on and off. */
+/** The toggles on the View menu. */
 export interface ViewSwitches {
   readonly toolBar: boolean;
   readonly statusBar: boolean;
 }
 
-/** What the menus of the window need to know and may do. */
+/** The state and callbacks that the menu bar and toolbar need. */
 export interface MenuFrame {
   readonly t: CluText;
   /** Items for the selected object. */
@@ -25,7 +25,7 @@ export interface MenuFrame {
   readonly refresh: () => void;
 }
 
-/** File and View. */
+/** Builds the File and View menus. */
 export function clusterMenus(frame: MenuFrame): readonly MenuItem[] {
   const { t, items, run, isConnected, setDialog, shown, setShown } = frame;
   const objectItems = menuEntries(items, t, run);
@@ -74,7 +74,6 @@ export function clusterMenus(frame: MenuFrame): readonly MenuItem[] {
   ];
 }
 
-/** The buttons under the menu bar. */
 export function clusterTools(frame: MenuFrame): readonly ToolBarItem[] {
   const { t, items, run, setDialog } = frame;
   const tool = (id: string, icon: 'up' | 'offline' | 'properties') => {

@@ -7,21 +7,20 @@ import { type ClusterList, type ColumnId, clusterList, type ListRow } from '../m
 import { clusterTree, findRow, initiallyExpanded, type TreeRow } from '../model/tree.ts';
 import { type CluText, cellText, iconOf, labelText } from './texts.ts';
 
-/** What is selected at the left and at the right. */
+/** The selection in the tree and list panes. */
 export interface ClusterSelection {
-  /** Key of the line of the tree. */
+  /** The key of the selected tree row. */
   readonly treeKey: string;
-  /** Key of the object of the list; null when nothing is selected there. */
+  /** The key of the selected list row, or null if there is none. */
   readonly listKey: string | null;
   readonly expanded: readonly string[] | null;
-  /** Where the trainee works: the menus act on what is selected there. */
+  /** The active pane. Menu commands apply to its selection. */
   readonly pane: ClusterPane;
 }
 
-/** One of the two halves of the window. */
 export type ClusterPane = 'tree' | 'list';
 
-/** How Cluster Administrator opens: the root is selected. */
+/** The root is selected when the console opens. */
 export const initialSelection: ClusterSelection = {
   treeKey: 'cluster',
   listKey: null,
@@ -37,7 +36,7 @@ export interface ClusterPanesProps {
   readonly onOpen?: (object: ClusterObject) => void;
 }
 
-/** Tree and list of the cluster, with or without commands. */
+/** The tree and list panes. Omit `menuOf` and `onOpen` for a read-only view. */
 export function ClusterPanes({
   world,
   selection,
@@ -86,21 +85,21 @@ export function ClusterPanes({
   );
 }
 
-/** How many objects the list shows for the selection. */
+/** Counts the list rows for the selected tree item. */
 export function objectCount(world: World, selection: ClusterSelection): number {
   const root = clusterTree(world);
   if (root === null) return 0;
   return clusterList(world, (findRow(root, selection.treeKey) ?? root).object).rows.length;
 }
 
-/** The half of the window that an element lies in. */
+/** Returns the pane that contains an element, or null. */
 export function paneOf(target: EventTarget): ClusterPane | null {
   if (!(target instanceof Element)) return null;
   if (target.closest('.c-tree-box') !== null) return 'tree';
   return target.closest('.c-list-box') === null ? null : 'list';
 }
 
-/** What the File menu acts on: the selected object of the list when that is worked in, else the line of the tree. */
+/** Returns the File menu's target: the list selection if the list is active, otherwise the tree selection. */
 export function selectedObject(
   world: World,
   selection: ClusterSelection,

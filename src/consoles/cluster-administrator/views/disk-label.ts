@@ -2,7 +2,7 @@ import type { Disk, Volume, World } from '#domain';
 import { volumeName } from '#domain/selectors';
 import type { CluText } from './texts.ts';
 
-/** A shared disk as the wizards list it: letter or folder, label, size. */
+/** Formats a shared disk for the wizards: drive letter or mount point, volume label and size. */
 export function diskLabel(t: CluText, world: World, disk: Disk, volume: Volume): string {
   return t('disk.label', {
     volume: volumeName(world, disk),

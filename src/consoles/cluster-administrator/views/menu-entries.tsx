@@ -3,7 +3,7 @@ import { reasonText } from '../../shared/reason-text.ts';
 import type { MenuAction, ModelItem } from '../model/menu.ts';
 import type { CluText } from './texts.ts';
 
-/** Puts the model's items into words; refused ones are grey and say why. */
+/** Translates menu item models into UI menu entries. Rejected commands are disabled and show the reason. */
 export function menuEntries(
   items: readonly ModelItem[],
   t: CluText,

@@ -11,7 +11,7 @@ type Action = 'open' | 'create' | 'add';
 
 const actions: readonly Action[] = ['open', 'create', 'add'];
 
-/** Open Connection to Cluster (U-20): the way to a cluster, to a new one, or to more nodes. */
+/** The Open Connection to Cluster dialog, which opens a cluster, creates one or adds nodes (U-20). */
 export function OpenConnectionDialog({
   node,
   world,
@@ -73,7 +73,7 @@ export function OpenConnectionDialog({
   );
 }
 
-/** The cluster by its name or that of a node, typed or found with Browse. */
+/** The input for a cluster or node name, with a Browse button. */
 function ClusterName(props: {
   readonly world: World;
   readonly node: string;

@@ -4,15 +4,14 @@ import type { ClusterObject, Label } from '../model/cluster-object.ts';
 import type { Cell } from '../model/list.ts';
 import { isBuiltInType, resourceTypeKeys } from '../model/resource-types.ts';
 
-/** The translator of Cluster Administrator's own texts. */
+/** The translation function for Cluster Administrator's namespace. */
 export type CluText = TFunction<'consoles-cluadmin'>;
 
-/** A label in words: names of the world as they are, folders in the language in use. */
+/** Formats a label. Folder names are translated, and object names are returned unchanged. */
 export function labelText(t: CluText, label: Label): string {
   return 'text' in label ? label.text : t(label.key);
 }
 
-/** What stands in a cell of the list. */
 export function cellText(t: CluText, cell: Cell | undefined): string {
   if (cell === undefined) return '';
   if ('state' in cell) return t(`state.${cell.state}`);
@@ -21,7 +20,7 @@ export function cellText(t: CluText, cell: Cell | undefined): string {
   return labelText(t, cell);
 }
 
-/** The display name of a resource type; one that a person named has no other than its own. */
+/** Returns a resource type's display name. Custom types are not translated. */
 export function resourceTypeLabel(t: CluText, name: string): string {
   return isBuiltInType(name) ? t(`resourceType.${resourceTypeKeys[name]}`) : name;
 }
@@ -45,7 +44,6 @@ const icons: Readonly<Record<ClusterObject['kind'], IconName>> = {
   nodeInterfaces: 'folder',
 };
 
-/** The picture for an object. */
 export function iconOf(object: ClusterObject): IconName {
   return icons[object.kind];
 }

@@ -1,7 +1,7 @@
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
 import { keyOf } from '#ui';
 
-/** What is being dragged, and over which line it is now. */
+/** The dragged row, the current drop target and the pointer position. */
 interface Drag {
   readonly fromKey: string;
   readonly overKey: string | null;
@@ -9,7 +9,7 @@ interface Drag {
   readonly y: number;
 }
 
-/** Props for the element round tree and list, and what to draw while something is dragged. */
+/** The pointer handler for the container of both panes, and the current drag state. */
 export interface GroupDrag {
   readonly onPointerDown: (event: PointerEvent) => void;
   readonly drag: Drag | null;
@@ -18,8 +18,8 @@ export interface GroupDrag {
 const SLOP_PX = 6;
 
 /**
- * Dragging a line of the tree or list onto another with the mouse. Menus do the same by keyboard.
- * `canDrag` and `canDrop` get the keys of lines; `onDrop` is called at the end of a drag that may drop.
+ * Lets the user drag a tree or list row onto another row. The menus provide the keyboard equivalent. All
+ * callbacks receive row keys, and `onDrop` is called only for a valid target.
  */
 export function useGroupDrag(options: {
   readonly canDrag: (key: string) => boolean;
@@ -69,7 +69,7 @@ function follow(
     end();
     if (target !== null) latest.current.onDrop(fromKey, target);
   };
-  // Lines send themselves a cancel when the button is held for long; only that of the browser counts.
+  // Rows dispatch a synthetic pointercancel after a long press. Only a browser event should end the drag.
   const onCancel = (event: Event) => {
     if (event.isTrusted) end();
   };

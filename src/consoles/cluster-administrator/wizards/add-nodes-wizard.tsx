@@ -33,7 +33,7 @@ import { ProposedPage } from './proposed-page.tsx';
 import { type NodeJobs, useNodeJobs } from './use-node-jobs.ts';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
-/** Add Nodes (U-22): one `addNode` command for each chosen computer, one after the other. */
+/** The Add Nodes wizard (U-22). It submits an `addNode` command for each selected computer in turn. */
 export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => void }): ReactNode {
   const { session, world, commands, onClose, onFinished } = props;
   const { t } = useTranslation('consoles-cluadmin');
@@ -202,7 +202,7 @@ function Proposed({ world, fields, log, reason }: NotedPageProps & { log: readon
   );
 }
 
-/** The pages after the first command: nothing can be taken back there. */
+/** Returns the progress and completion pages. Back and Cancel are disabled because the work has started. */
 function workPages(
   t: CluText,
   text: { readonly id: string; readonly title: string; readonly subtitle: string },

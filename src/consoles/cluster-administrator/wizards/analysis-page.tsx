@@ -8,7 +8,7 @@ import { analysisDetail, analysisLabel, analysisLog, analysisTaskList, findTask 
 const STEP_MS = 140;
 const resultIcons = { ok: 'ok', warning: 'event-warning', error: 'event-error' } as const;
 
-/** An analysis on the screen: its findings and how many of them have been shown. */
+/** The findings of a configuration analysis and the number revealed so far. */
 export interface AnalysisRun {
   readonly tasks: readonly AnalysisTask[];
   readonly done: number;
@@ -16,7 +16,10 @@ export interface AnalysisRun {
   readonly restart: () => void;
 }
 
-/** Runs an analysis when `isShown` becomes true and reveals it task by task. The findings are all known at once: only showing them takes time. */
+/**
+ * Runs the analysis when `isShown` becomes true. The findings are computed immediately and then revealed one
+ * at a time.
+ */
 export function useAnalysis(isShown: boolean, analyse: () => readonly AnalysisTask[]): AnalysisRun {
   const [run, setRun] = useState<{ tasks: readonly AnalysisTask[]; done: number } | null>(null);
   const [wasShown, setWasShown] = useState(false);
@@ -43,7 +46,7 @@ function start(tasks: readonly AnalysisTask[]) {
   return { tasks, done: isMotionReduced() ? findingCount(tasks) : 0 };
 }
 
-/** The inside of Analyzing Configuration: tasks, progress, View Log, Details, Re-analyze (U-21). */
+/** The content of the Analyzing Configuration page (U-21). */
 export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [selected, setSelected] = useState<string | null>(null);
@@ -108,7 +111,7 @@ export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
   );
 }
 
-/** The setup log in a window of its own. */
+/** A dialog that displays the setup log. */
 export function LogDialog({ lines, onClose }: { lines: readonly string[]; onClose: () => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (

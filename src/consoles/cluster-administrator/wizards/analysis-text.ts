@@ -7,7 +7,7 @@ import type { CluText } from '../views/texts.ts';
 
 type Named = Pick<AnalysisTask, 'code' | 'params'>;
 
-/** Findings that say what helps. */
+/** The findings that have advice on how to fix them. */
 const findingsWithHelp = [
   'cluster.nameInUse',
   'cluster.nameIsComputer',
@@ -65,17 +65,17 @@ const findingsWithHelp = [
 
 type HelpedCode = (typeof findingsWithHelp)[number];
 
-/** What a task of the analysis says. */
+/** Returns the translated label of an analysis task. */
 export function analysisLabel({ code, params }: Named): string {
   return translate(analysisKey(code), { ...params });
 }
 
-/** What helps against a finding; null where nothing needs to be done. */
+/** Returns advice on how to fix a finding, or null if no action is needed. */
 export function analysisDetail(t: CluText, { code, params }: Named): string | null {
   return hasHelp(code) ? t(`analysis.detail.${code}`, { ...params }) : null;
 }
 
-/** The tasks as the kit's list shows them. */
+/** Converts analysis tasks to items for `TaskList`. */
 export function analysisTaskList(t: CluText, tasks: readonly RunningTask[]): readonly Task[] {
   return tasks.map((task): Task => {
     const needsHelp = task.status === 'warning' || task.status === 'error';
@@ -101,7 +101,7 @@ export function analysisLog(tasks: readonly AnalysisTask[], depth = 0): readonly
   });
 }
 
-/** Finds a task anywhere below. */
+/** Searches the task tree recursively by ID. */
 export function findTask(tasks: readonly AnalysisTask[], id: string): AnalysisTask | null {
   for (const task of tasks) {
     const found = task.id === id ? task : findTask(task.children, id);

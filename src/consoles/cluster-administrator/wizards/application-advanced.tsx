@@ -14,7 +14,6 @@ import { FailbackPage, FailoverPage } from '../properties/group-sheet.tsx';
 import { OwnersField } from '../properties/owners-field.tsx';
 import { NetworkNamePage, TcpipPage } from './resource-pages.tsx';
 
-/** What the pages of the wizard get. */
 export interface ApplicationPageProps {
   readonly world: World;
   readonly fields: ApplicationFields;
@@ -24,7 +23,7 @@ export interface ApplicationPageProps {
 const categories = ['group', 'ipAddress', 'networkName'] as const;
 type Category = (typeof categories)[number];
 
-/** Advanced Properties for the Virtual Server: a sheet for each of the three things that the wizard makes. */
+/** The Advanced Properties page, which opens a sheet for the group, the IP address or the network name. */
 export function AdvancedPage(props: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [category, setCategory] = useState<Category>('group');
@@ -47,7 +46,7 @@ export function AdvancedPage(props: ApplicationPageProps): ReactNode {
   );
 }
 
-/** What is changed here counts from OK on; the page then says what the engine minds. */
+/** Edits a copy of the fields and applies it on OK. The wizard page then shows any validation errors. */
 function AdvancedSheet({
   world,
   fields,
@@ -111,7 +110,7 @@ function partTabs(t: Text, page: ApplicationPageProps, category: 'ipAddress' | '
   ];
 }
 
-/** General page of a resource that is still to be made. */
+/** The General tab for a resource that has not been created yet. */
 function PartPage({
   world,
   fields,

@@ -16,7 +16,7 @@ import { withFollowUps } from '../model/new-resource.ts';
 import { knownResourceTypes, resourceTypeKeys } from '../model/resource-types.ts';
 import type { ApplicationPageProps } from './application-advanced.tsx';
 
-/** Select or Create a Virtual Server. */
+/** The Select or Create a Virtual Server page. */
 export function ServerPage({ world, fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -42,7 +42,7 @@ export function ServerPage({ world, fields, change }: ApplicationPageProps): Rea
   );
 }
 
-/** Resource Group for the Virtual Server. */
+/** The Resource Group for the Virtual Server page. */
 export function ResourceGroupPage({ world, fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -68,7 +68,7 @@ export function ResourceGroupPage({ world, fields, change }: ApplicationPageProp
   );
 }
 
-/** Resource Group Name: of a new group, or the one that an existing one gets (E-28). */
+/** The Resource Group Name page, which names a new group or renames an existing one (E-28). */
 export function GroupNamePage({ fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const group = chosenGroup(fields);
@@ -89,7 +89,7 @@ export function GroupNamePage({ fields, change }: ApplicationPageProps): ReactNo
   );
 }
 
-/** Virtual Server Access Information. */
+/** The Virtual Server Access Information page. */
 export function AccessPage({ world, fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -109,7 +109,7 @@ export function AccessPage({ world, fields, change }: ApplicationPageProps): Rea
   );
 }
 
-/** Create Application Cluster Resource. */
+/** The Create Application Cluster Resource page. */
 export function WantsApplicationPage({ fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -125,7 +125,7 @@ export function WantsApplicationPage({ fields, change }: ApplicationPageProps): 
   );
 }
 
-/** What changes of the application's resource, with what follows from it. */
+/** Updates the application resource's fields and any fields that depend on them. */
 export function changeApplication(
   { world, fields, change }: ApplicationPageProps,
   part: Partial<ApplicationFields['application']>,
@@ -134,7 +134,7 @@ export function changeApplication(
   change({ application: { ...application, ...withFollowUps(world, application, part) } });
 }
 
-/** Application Resource Type. */
+/** The Application Resource Type page. */
 export function TypePage(props: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const types = knownResourceTypes(props.world);
@@ -151,7 +151,7 @@ export function TypePage(props: ApplicationPageProps): ReactNode {
   );
 }
 
-/** Application Resource Name and Description. */
+/** The Application Resource Name and Description page. */
 export function ResourceNamePage(props: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { application } = props.fields;
@@ -178,7 +178,7 @@ export function ResourceNamePage(props: ApplicationPageProps): ReactNode {
   );
 }
 
-/** Dependencies of the application's resource: also on what the wizard is about to make. */
+/** The Dependencies page. It also offers the resources that the wizard is about to create. */
 export function DependenciesPage(props: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -192,7 +192,7 @@ export function DependenciesPage(props: ApplicationPageProps): ReactNode {
   );
 }
 
-/** Completing: everything that Finish makes. */
+/** Summarizes everything that the wizard will create. */
 export function SummaryPage({ fields }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { application } = fields;

@@ -46,7 +46,7 @@ const ownPages: Readonly<Record<OwnPage, ComponentType<ApplicationPageProps>>> =
 
 const isOwnPage = (page: ApplicationPage): page is OwnPage => page in ownPages;
 
-/** Cluster Application Wizard (U-25): ends in the one command `configureApplication`. */
+/** The Cluster Application wizard (U-25). It submits a single `configureApplication` command. */
 export function ApplicationWizard({
   world,
   commands,
@@ -122,7 +122,7 @@ function OwnContent({ id, ...props }: ApplicationPageProps & { id: OwnPage }): R
   return <Page {...props} />;
 }
 
-/** A page of New Resource, about the application's resource in the group of the virtual server. */
+/** Reuses a type-specific page from the New Resource wizard for the application resource. */
 function TypeContent({ id, ...props }: ApplicationPageProps & { id: TypePageId }): ReactNode {
   const Page = resourcePages[id];
   return (

@@ -11,7 +11,7 @@ interface PageProps {
   readonly change: (fields: Partial<NewClusterFields>) => void;
 }
 
-/** Cluster Name and Domain. */
+/** The Cluster Name and Domain page. */
 export function NamePage({ world, fields, change }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { domain } = world.directory;
@@ -33,7 +33,7 @@ export function NamePage({ world, fields, change }: PageProps): ReactNode {
   );
 }
 
-/** Select Computer: the first node. */
+/** The Select Computer page, which selects the first node. */
 export function ComputerPage({ world, fields, change }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [isOpen, setOpen] = useState(false);
@@ -63,7 +63,7 @@ export function ComputerPage({ world, fields, change }: PageProps): ReactNode {
   );
 }
 
-/** Advanced Configuration Options: how much of the computer the wizard checks and takes over (C-1). */
+/** The Advanced Configuration Options dialog, which selects a typical or minimum configuration (C-1). */
 function AdvancedDialog({
   minimum,
   onChoose,
@@ -105,7 +105,7 @@ function AdvancedDialog({
   );
 }
 
-/** IP Address of the cluster. */
+/** The page for the cluster's IP address. */
 export function AddressPage({ fields, change }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -118,7 +118,7 @@ export function AddressPage({ fields, change }: PageProps): ReactNode {
   );
 }
 
-/** Cluster Service Account. */
+/** The Cluster Service Account page. */
 export function AccountPage({ world, fields, change }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { domain } = world.directory;

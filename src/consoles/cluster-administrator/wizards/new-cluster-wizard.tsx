@@ -22,7 +22,7 @@ import { ProgressPage } from './progress-page.tsx';
 import { ProposedPage } from './proposed-page.tsx';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
-/** New Server Cluster (U-21): ends in the one command `createCluster`. */
+/** The New Server Cluster wizard (U-21). It submits a single `createCluster` command. */
 export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () => void }): ReactNode {
   const { session, node, world, commands, onClose, onFinished } = props;
   const { t } = useTranslation('consoles-cluadmin');
@@ -153,7 +153,7 @@ function Proposed({
   );
 }
 
-/** The pages after the command: nothing can be taken back there. */
+/** Returns the progress and completion pages. Back and Cancel are disabled because the work has started. */
 function workPages(
   t: CluText,
   text: PageText,

@@ -6,7 +6,7 @@ import { useWizardMachine } from '../../shared/use-wizard-machine.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { emptyNewGroup, type NewGroupFields, newGroupCommand, newGroupSpec } from '../model/new-group.ts';
 
-/** New Group (U-23, E-25). */
+/** The New Group wizard (U-23, E-25). */
 export function NewGroupWizard({
   world,
   commands,

@@ -14,7 +14,7 @@ import {
 } from '../model/new-resource.ts';
 import { resourcePages } from './resource-pages.tsx';
 
-/** New Resource (U-24), with the pages of System Attendant (U-26, E-26 to E-30). */
+/** The New Resource wizard (U-24), including the System Attendant pages (U-26, E-26 to E-30). */
 export function NewResourceWizard({
   world,
   commands,

@@ -5,16 +5,16 @@ import type { JobProgress } from '../model/job-progress.ts';
 import type { CluText } from '../views/texts.ts';
 import { LogDialog } from './analysis-page.tsx';
 
-/** The work at one computer. */
+/** The progress of the job on one computer. */
 export interface ProgressPart {
   readonly node: string;
-  /** Null while it has not begun. */
+  /** Null until the job starts. */
   readonly progress: JobProgress | null;
-  /** Why it could not begin. */
+  /** The error message if the job could not start. */
   readonly problem: string | null;
 }
 
-/** Creating the Cluster, Adding Nodes: the steps of the work, as the world's jobs have them. */
+/** The Creating the Cluster or Adding Nodes page, which shows each node's job steps. */
 export function ProgressPage({
   parts,
   isOver,

@@ -12,17 +12,17 @@ export interface ProposedPageProps {
   readonly nodes: readonly string[];
   readonly cluster: string;
   readonly domain: string;
-  /** Empty when the cluster has one already. */
+  /** The cluster IP address. Empty when adding nodes to an existing cluster. */
   readonly address: string;
   readonly account: string;
   readonly quorumDisk: string;
   readonly minimum?: boolean;
-  /** Only where the quorum can still be chosen. */
+  /** Omit this if the quorum can no longer be changed. */
   readonly onQuorum?: (choice: string) => void;
   readonly log: readonly string[];
 }
 
-/** Proposed Cluster Configuration: everything at a glance before the first change. */
+/** The Proposed Cluster Configuration page, which summarizes the settings before they are applied. */
 export function ProposedPage(props: ProposedPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [shown, setShown] = useState<'log' | 'quorum' | null>(null);
@@ -83,7 +83,7 @@ export function ProposedPage(props: ProposedPageProps): ReactNode {
   );
 }
 
-/** Quorums that need no shared disk, with the key of their type's name. */
+/** Maps the quorum types that need no shared disk to their translation keys. */
 const withoutDisk = { 'Local Quorum': 'localQuorum', 'Majority Node Set': 'majorityNodeSet' } as const;
 
 function isWithoutDisk(choice: string): choice is keyof typeof withoutDisk {

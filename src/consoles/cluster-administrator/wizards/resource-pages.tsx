@@ -16,21 +16,20 @@ import { ProgramFields } from '../properties/program-fields.tsx';
 import { RootKeys } from '../properties/root-keys.tsx';
 import { diskLabel } from '../views/disk-label.ts';
 
-/** What a page of the New Resource wizard gets. */
 export interface ResourcePageProps {
   readonly world: World;
   readonly fields: NewResourceFields;
   readonly change: (fields: Partial<NewResourceFields>) => void;
 }
 
-/** The same for some fields only: other wizards ask for these as well. */
+/** Page props limited to a subset of the fields, so that other wizards can reuse the page. */
 interface PartProps<K extends keyof NewResourceFields> {
   readonly world: World;
   readonly fields: Pick<NewResourceFields, K>;
   readonly change: (fields: Partial<Pick<NewResourceFields, K>>) => void;
 }
 
-/** The inside of each page. */
+/** The component for each page of the New Resource wizard. */
 export const resourcePages: Readonly<Record<NewResourcePage, ComponentType<ResourcePageProps>>> = {
   resource: ResourcePage,
   owners: OwnersPage,
@@ -114,7 +113,7 @@ function DependenciesPage({ world, fields, change }: ResourcePageProps): ReactNo
   );
 }
 
-/** TCP/IP Address Parameters (E-26). */
+/** The TCP/IP Address Parameters page (E-26). */
 export function TcpipPage({
   world,
   fields,
@@ -142,7 +141,7 @@ export function TcpipPage({
   );
 }
 
-/** Network Name Parameters (E-27). */
+/** The Network Name Parameters page (E-27). */
 export function NetworkNamePage({
   fields,
   change,

@@ -11,14 +11,14 @@ interface Begun {
   readonly problem: string | null;
 }
 
-/** The work at several computers, done one after the other. */
+/** The progress of jobs that run on several computers in sequence. */
 export interface NodeJobs {
   readonly parts: readonly ProgressPart[];
   readonly isOver: boolean;
   readonly hasFailed: boolean;
 }
 
-/** Sends one command for each computer: the next one when the job of the one before is over. */
+/** Submits one command per computer, waiting for each job to finish before starting the next. */
 export function useNodeJobs(
   session: Session,
   world: World,
@@ -27,7 +27,7 @@ export function useNodeJobs(
   commandFor: (node: string) => Command,
 ): NodeJobs {
   const [begun, setBegun] = useState<readonly Begun[]>([]);
-  // Counts what was sent: effects may run twice, commands may not.
+  // React can run an effect twice, so count the submitted commands to avoid duplicates.
   const sent = useRef(0);
   const parts = nodes.map((node): ProgressPart => {
     const entry = begun.find((each) => each.node === node);

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 
-/** The first page: what the wizard does and what should be at hand. Each line of the text is a paragraph. */
+/** A wizard's introduction page. Each line of `lines` becomes a paragraph. */
 export function WelcomePage({ lines }: { lines: string }): ReactNode {
   return <Paragraphs lines={lines} />;
 }
 
-/** The last page: what has come of it. */
+/** A wizard's final page, which reports the result. */
 export function CompletingPage({ lines, children }: { lines: string; children?: ReactNode }): ReactNode {
   return (
     <>
