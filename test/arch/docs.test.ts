@@ -19,7 +19,7 @@ const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .concat('README.md')
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 
-/** The address of a heading inside of its page, as GitHub makes it. */
+/** Returns the anchor that GitHub generates for a heading. */
 const anchorOf = (heading: string): string =>
   heading
     .toLowerCase()
@@ -35,14 +35,14 @@ function hasPlace(from: string, link: string): boolean {
   return [...headings].some(([, heading = '']) => anchorOf(heading) === anchor);
 }
 
-/** The schema of an example, by the key with which it begins. What is none of these is a part of a `level.yaml`. */
+/** Schemas by an example's first key. Other examples are treated as `level.yaml` fragments. */
 const schemas: Readonly<Record<string, z.ZodType>> = {
   cases: scenarioSchema,
   steps: scriptSchema,
   blunders: blundersSchema,
 };
 
-/** Names of fields in a JSON Schema. What a command takes is listed by the command line. */
+/** Lists the fields in a JSON Schema, except command fields, which `sim commands` documents. */
 function fieldsIn({
   $defs,
   ...root
@@ -63,7 +63,7 @@ function fieldsIn({
   return visit(root);
 }
 
-/** Fields of a schema that no page with such a name mentions as code. */
+/** Lists the schema fields that do not appear as code in any matching page. */
 function unexplained(schema: string, name: RegExp): readonly string[] {
   const text = pages.filter(({ path }) => name.test(path)).map((page) => page.text);
   const code = text.flatMap((page) => page.match(/```[\s\S]*?```|`[^`\n]+`/g) ?? []).join('\n');
@@ -72,18 +72,18 @@ function unexplained(schema: string, name: RegExp): readonly string[] {
   return [...fields].filter((field) => !words.has(field.replace('$', '')));
 }
 
-/** Words that are marked as code. */
+/** Returns the contents of all inline code spans. */
 const codeIn = (text: string): readonly string[] =>
   [...text.matchAll(/`([^`]+)`/g)].map(([, word = '']) => word);
 
-/** The section of a page under a heading, up to the next one of its rank. */
+/** Returns the text between a second-level heading and the next one. */
 function section(page: string, heading: string): string {
   const [, text = ''] = readFileSync(page, 'utf8').split(`\n## ${heading}\n`);
   return text.split('\n## ')[0] ?? '';
 }
 
 describe('README and docs', () => {
-  it('link to what there is', () => {
+  it('have no broken links', () => {
     const broken = pages.flatMap(({ path, text }) =>
       [...text.matchAll(/\]\((?!https?:)([^)\s]+)\)/g)]
         .filter(([, link = '']) => !hasPlace(path, link))
@@ -92,7 +92,7 @@ describe('README and docs', () => {
     expect(broken).toEqual([]);
   });
 
-  it('name files and folders that there are', () => {
+  it('mention only existing files and folders', () => {
     const named = pages.flatMap(({ path, text }) =>
       [...text.matchAll(/`((?:src|test|scripts|levels|public)\/[^`\s<*]*)`/g)].map(([, file = '']) => [
         path,
@@ -103,7 +103,7 @@ describe('README and docs', () => {
     expect(named.filter(([, file = '']) => !existsSync(file))).toEqual([]);
   });
 
-  it('are all within reach from the README', () => {
+  it('are all reachable from the README', () => {
     const reached = new Set(['README.md']);
     for (const from of reached)
       for (const [, link = ''] of readFileSync(from, 'utf8').matchAll(/\]\(([^)#\s]+\.md)/g))
@@ -118,7 +118,7 @@ describe('README and docs', () => {
     expect(long).toEqual([]);
   });
 
-  it('show examples that the product reads', () => {
+  it('contain valid YAML examples', () => {
     const examples = pages.flatMap(({ path, text }) =>
       [...text.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, yaml = '']) => ({ path, value: parse(yaml) })),
     );
@@ -140,7 +140,7 @@ describe('README and docs', () => {
     expect(readFileSync('README.md', 'utf8')).toContain(`**${levels.length} levels**`);
   });
 
-  it('credit every package with its licence, and no other', () => {
+  it('credit every package with its license, and no others', () => {
     const page = readFileSync('docs/credits.md', 'utf8');
     const credited = [...page.matchAll(/^\| (.*`.*) \| (.+?) \|$/gm)].flatMap(
       ([, names = '', licence = '']) =>
@@ -155,7 +155,7 @@ describe('README and docs', () => {
     expect(Object.fromEntries(credited)).toEqual(Object.fromEntries(installed));
   });
 
-  it('list every kind of fault with just the targets that it can hit', () => {
+  it('list every fault kind with exactly its supported targets', () => {
     const rows = section('docs/level-format.md', 'Faults').matchAll(/^\| (`.+?) \| .+ \| (`.+) \|$/gm);
     const listed = [...rows].flatMap(([, kinds = '', targets = '']) =>
       codeIn(kinds).map((kind) => [kind, codeIn(targets)]),
@@ -185,7 +185,7 @@ describe('README and docs', () => {
     expect(listed.toSorted()).toEqual(consoleIds.toSorted());
   });
 
-  it('explain every key of levels and behaviour cases', () => {
+  it('explain every level and test scenario key', () => {
     expect(unexplained('public/level.schema.json', /level/)).toEqual([]);
     expect(unexplained('public/scenario.schema.json', /scenario/)).toEqual([]);
   });

@@ -7,7 +7,7 @@ import { commandSpecs } from '#domain';
 const FOLDER = 'test/procedures';
 const MANUAL = 'docs/procedures.md';
 
-/** The procedures by file, with their numbers of steps: none may lose one. */
+/** The expected step count for each procedure, by file. Guards against accidentally deleted steps. */
 const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   cluster: {
     'Create a server cluster': 25,
@@ -79,7 +79,7 @@ function namesIn(cells: string): readonly string[] {
 }
 
 describe(FOLDER, () => {
-  it('has every step of every procedure, each with its place', () => {
+  it('has every step of every procedure, each with its location', () => {
     const counts = byFile.map(({ name, list }) => [
       name,
       Object.fromEntries(list.map(({ procedure, steps }) => [procedure, steps.length])),
@@ -87,14 +87,14 @@ describe(FOLDER, () => {
     expect(Object.fromEntries(counts)).toEqual(PROCEDURES);
   });
 
-  it('names tests that exist for each step and each refusal', () => {
+  it('references existing tests for each step and rejection', () => {
     expect(refused.length).toBeGreaterThan(60);
     const named = [...all.flatMap(({ steps }) => steps), ...refused].flatMap((row) => row.tests);
     expect(Object.keys(files).toSorted()).toEqual([...new Set(named)].toSorted());
     expect(Object.values(files).filter((path) => !existsSync(path))).toEqual([]);
   });
 
-  it('names commands that there are', () => {
+  it('references only existing commands', () => {
     const named = all.flatMap(({ steps }) => steps.flatMap(({ commands }) => commands));
     expect(named.filter((name) => !Object.hasOwn(commandSpecs, name))).toEqual([]);
     expect(named.length).toBeGreaterThan(90);
@@ -113,7 +113,7 @@ describe(MANUAL, () => {
     expect(missing).toEqual([]);
   });
 
-  it('names commands that there are', () => {
+  it('references only existing commands', () => {
     expect([...manual.values()].flat().filter((name) => !Object.hasOwn(commandSpecs, name))).toEqual([]);
   });
 });
