@@ -4,44 +4,43 @@ import { loadHowlerPlayer } from './howler-player.ts';
 import type { SoundPlayer } from './sound-player.ts';
 import type { CueName } from './sprite-places.ts';
 
-/** What is kept of the sound from one visit to the next. */
+/** Audio settings that persist between visits. */
 export interface AudioSettings {
-  /** From 0 to 1. */
+  /** Ranges from 0 to 1. */
   readonly volume: number;
   readonly muted: boolean;
 }
 
-/** What `createAudio` needs and tells. */
 export interface AudioOptions {
-  /** Called for each cue, whether or not it is heard. */
+  /** Called for each cue, even if audio is muted or has not loaded. */
   readonly onCaption: (captionKey: CaptionKey) => void;
-  /** The settings of the visit before. */
+  /** The settings saved during the previous visit. */
   readonly settings?: AudioSettings;
-  /** Called when the trainee changed them, for keeping. */
+  /** Called when the trainee changes a setting, so that the caller can save it. */
   readonly onSettings?: (settings: AudioSettings) => void;
-  /** How the sounds are fetched; howler unless a test says otherwise. */
+  /** Loads the sound player. Defaults to Howler; tests can supply a fake. */
   readonly loadPlayer?: () => Promise<SoundPlayer>;
-  /** Real time in ms. */
+  /** Returns the wall-clock time in milliseconds. */
   readonly now?: () => number;
 }
 
-/** The sound of the game. */
+/** Plays and captions the game's sound effects. */
 export interface Audio {
-  /** Plays and captions what is to be heard of these events. Not to be called with events that are only looked back at. */
+  /** Plays and captions the cues for these events. Do not pass past events that are only being reviewed. */
   handle(events: readonly DomainEvent[]): void;
-  /** Clamped to 0…1. */
+  /** The volume is clamped to the range 0 to 1. */
   setVolume(volume: number): void;
   setMuted(muted: boolean): void;
   settings(): AudioSettings;
-  /** Fetches the sounds; call it in the first gesture. Further calls do nothing. */
+  /** Loads the sounds. Call it on the first user gesture. Later calls do nothing unless loading failed. */
   unlock(): Promise<void>;
 }
 
-/** A sound is heard again only after this time, so that hours at high speed are no machine gun. */
+/** Minimum interval before a sound repeats. It prevents rapid-fire playback at high simulation speeds. */
 const REPEAT_AFTER_MS = 700;
 const FIRST_SETTINGS: AudioSettings = { volume: 0.6, muted: false };
 
-/** Makes the sound of the game; silent until `unlock`, captioned from the start. */
+/** Creates the audio controller. Captions work immediately, but no sound plays until `unlock` is called. */
 export function createAudio(options: AudioOptions): Audio {
   const now = options.now ?? (() => performance.now());
   const lastPlayed = new Map<CueName, number>();
@@ -84,7 +83,7 @@ export function createAudio(options: AudioOptions): Audio {
           apply();
         },
         () => {
-          // Without its sounds the game is silent and still whole; the next gesture may try again.
+          // The game is fully playable without sound. Retry on the next user gesture.
           unlocking = undefined;
         },
       );

@@ -1,14 +1,14 @@
 import type { DomainEvent, DomainEventType } from '#domain';
 import type { CueName } from './sprite-places.ts';
 
-/** What the trainee hears, and reads, when something happens. */
+/** The sound and caption for an event. */
 export interface Cue {
   readonly sound: CueName;
-  /** Key in the text namespace `audio`: the same in words. */
+  /** The caption's key in the `audio` translation namespace. */
   readonly captionKey: CaptionKey;
 }
 
-/** Keys of the namespace `audio` that are captions. */
+/** A caption key in the `audio` translation namespace. */
 export type CaptionKey = `caption.${CaptionName}`;
 
 type CaptionName =
@@ -28,8 +28,8 @@ type CaptionName =
 type CueTable = { readonly [T in DomainEventType]?: Cue };
 
 /**
- * Which events are heard. Only what somebody in the room would hear: gear, pager, telephone. A fault by itself is silent,
- * since finding it is the task.
+ * Maps events to sounds that a person in the room would hear: equipment, the pager and the telephone.
+ * Injecting a fault is silent, because the trainee's task is to detect it.
  */
 const CUES: CueTable = {
   'cable.connected': { sound: 'plug', captionKey: 'caption.plug' },
@@ -50,7 +50,7 @@ const CUES: CueTable = {
 
 const WON: Cue = { sound: 'success', captionKey: 'caption.won' };
 
-/** The cue of an event, or undefined when it makes no sound. */
+/** Returns the cue for an event, or undefined if the event is silent. */
 export function cueOf(event: DomainEvent): Cue | undefined {
   if (event.type === 'level.ended') return event.data.outcome === 'won' ? WON : undefined;
   return CUES[event.type];

@@ -5,10 +5,10 @@ import { SPRITE_PLACES } from './sprite-places.ts';
 let shared: Promise<SoundPlayer> | null = null;
 
 /**
- * Loads howler and the sprite, once: one player serves all visits of the room. To be called after the first gesture only:
- * before it the browser would refuse the sound and complain.
+ * Loads Howler and the audio sprite once and returns a shared player. Call it only after a user gesture,
+ * because browsers block audio and log a warning before then.
  *
- * @throws when howler or the sprite does not arrive; the next call asks for both anew
+ * @throws if Howler or the sprite fails to load. The next call retries both.
  */
 export function loadHowlerPlayer(): Promise<SoundPlayer> {
   shared ??= load().catch((problem: unknown) => {
@@ -29,7 +29,7 @@ async function load(): Promise<SoundPlayer> {
       onload: () => resolve(loading),
       onloaderror: (_id, problem) => {
         loading.unload();
-        reject(new Error(`No sounds: ${problem}`));
+        reject(new Error(`Cannot load the audio sprite: ${problem}`));
       },
     });
   });

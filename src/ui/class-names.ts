@@ -1,4 +1,4 @@
-/** Joins class names, leaving out what does not apply. */
+/** Joins CSS class names, ignoring falsy values. */
 export function classNames(...names: (string | false | null | undefined)[]): string {
   return names.filter(Boolean).join(' ');
 }

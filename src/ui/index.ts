@@ -1,4 +1,4 @@
-// Shell: light, without react-aria; the title screen uses only these.
+// The title screen uses only the lightweight components in shell/, which do not depend on React Aria.
 
 export { keyOf } from './collection/key-of.ts';
 export { LineList, type LineListProps, type TextLine } from './collection/line-list.tsx';
@@ -13,7 +13,7 @@ export {
 } from './collection/task-list.tsx';
 export { branchIds, findNode, type TreeNode } from './collection/tree-model.ts';
 export { TreeView, type TreeViewProps } from './collection/tree-view.tsx';
-// Consoles: the classic kit.
+// The consoles use the classic Windows components.
 export { CrashBoundary, type CrashBoundaryProps } from './crash/crash-boundary.tsx';
 export { type LazyView, lazyView } from './crash/lazy-view.tsx';
 export { Dialog, type DialogProps } from './dialog/dialog.tsx';

@@ -3,9 +3,9 @@ import { I18nProvider } from 'react-aria-components';
 import { currentLanguage } from '#i18n';
 import { useText } from './use-text.ts';
 
-/** Has what react-aria says and how it writes numbers follow the language of the game, not that of the browser. */
+/** Makes React Aria use the game's language instead of the browser's for announcements and number formats. */
 export function KitLanguage({ children }: { children: ReactNode }): ReactNode {
-  // Redraws this component when the language changes.
+  // Rerender when the language changes.
   useText();
   return <I18nProvider locale={currentLanguage().tag}>{children}</I18nProvider>;
 }

@@ -1,14 +1,17 @@
 import { useSyncExternalStore } from 'react';
 
-/** As in the style sheets: below this width windows are sheets, panes stand above each other and submenus cover their menu. */
+/**
+ * Must match the breakpoint in the style sheets. On narrower screens, windows fill the screen, panes are
+ * stacked and submenus overlap their parent menu.
+ */
 const NARROW = '(max-width: 699px)';
 
-/** Whether the page is as narrow as a phone. */
+/** Whether the viewport is phone-sized. */
 export function useNarrow(): boolean {
   return useSyncExternalStore(subscribe, isNarrow, () => false);
 }
 
-/** The same outside of a component's drawing. */
+/** The equivalent of `useNarrowScreen` for use outside rendering. */
 export function isNarrow(): boolean {
   return matchMedia(NARROW).matches;
 }

@@ -1,6 +1,6 @@
 import type { PortKind } from '#domain';
 
-/** A rectangle in mm. */
+/** A rectangle, in millimeters. */
 export interface Box {
   readonly x: number;
   readonly y: number;
@@ -8,30 +8,32 @@ export interface Box {
   readonly height: number;
 }
 
-/** A socket in a drawing. */
+/** The position of a port in a device drawing. */
 export interface ArtPort extends Box {
   readonly portKind: PortKind;
-  /** Height at which its cable runs sideways below all print, in mm from the top of the device. */
+  /**
+   * The vertical position of the cable's horizontal run below the labels, in mm from the device's top edge.
+   */
   readonly laneY: number;
-  /** Room for more cables below that height, in mm, within the device. */
+  /** The space below `laneY` that is available for more cables within the device, in mm. */
   readonly laneRoom: number;
 }
 
-/** A lamp in a drawing: its middle and radius. */
+/** The center and radius of an LED in a device drawing. */
 export interface ArtLed {
   readonly x: number;
   readonly y: number;
   readonly r: number;
 }
 
-/** A printed word: its middle and the size of its letters. */
+/** The center and font size of a printed label. */
 export interface ArtLabel {
   readonly x: number;
   readonly y: number;
   readonly size: number;
 }
 
-/** One side of a device: its anchors by key (`nic1`, `link-nic1`, `name`, `power`). */
+/** The anchors on one side of a device, by key (such as `nic1`, `link-nic1`, `name` or `power`). */
 export interface ArtSide {
   readonly ports: Readonly<Record<string, ArtPort>>;
   readonly leds: Readonly<Record<string, ArtLed>>;

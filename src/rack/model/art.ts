@@ -7,23 +7,23 @@ export const DEVICE_WIDTH = 480;
 /** Height of a rack unit, in mm. */
 export const UNIT_HEIGHT = 44;
 
-/** What decides which drawing a device has. */
+/** The device properties that determine which drawing is used. */
 export type DrawnDevice = Pick<DeviceView, 'model' | 'heightUnits'> & Partial<Pick<DeviceView, 'slots'>>;
 
-/** Key of the drawing of a device: its own, or a plain box of the same height. */
+/** Returns the device's drawing key. A model without a drawing uses a plain box of the same height. */
 export function artKeyOf(device: DrawnDevice): string {
   if (drawnUnits(device.model) !== undefined) return drawingKey(device.model, device.slots ?? []);
   return `plain-${Math.min(3, Math.max(1, device.heightUnits))}u`;
 }
 
-/** The drawing's anchors on one side. */
+/** Returns the anchors on one side of the device's drawing. */
 export function artSideOf(device: DrawnDevice, side: RackSide): ArtSide {
   return drawnSide(artKeyOf(device), side) ?? { ports: {}, leds: {}, labels: {}, slots: {}, hits: {} };
 }
 
 /**
- * Where a device's sockets are on its rear. Ports without an anchor of their name get a place in the free strip of the
- * plain box, so that a level with a port more than the drawing still can be wired.
+ * Returns the port positions on the rear of a device. Ports that have no anchor are placed in the plain box's
+ * empty strip, so a device can be cabled even if it has more ports than its drawing.
  */
 export function socketsOf(device: DeviceView): Readonly<Record<string, ArtPort>> {
   const { ports } = artSideOf(device, 'rear');

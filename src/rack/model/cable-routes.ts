@@ -2,13 +2,13 @@ import type { CableId, CableKind } from '#domain';
 import { type PlacedPort, type RoomLayout, rackMeasures } from './layout.ts';
 import type { CableView, RackViewModel } from './view-model.ts';
 
-/** A point in mm of the room. */
+/** A point in room coordinates (mm). */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** The way of a resting cable from socket to socket, as a fine polyline. */
+/** The path of a connected cable between its two ports, as a polyline. */
 export interface CableRoute {
   readonly cable: CableId;
   readonly cableKind: CableKind;
@@ -32,7 +32,7 @@ interface Plan {
   readonly channel: Channel;
 }
 
-/** A stretch of a rack's side channel that one cable takes. */
+/** The vertical range that a cable occupies in a rack's side channel. */
 interface Span {
   readonly key: string;
   readonly group: string;
@@ -44,13 +44,13 @@ const LANE_PITCH = 6.4;
 const STRIP_PITCH = 6.4;
 const LANE_ROOM = 32;
 const CORNER = 14;
-/** Pieces of a bend: still round when one port fills the screen. */
+/** Line segments per bend. This is enough for a bend to look smooth at maximum zoom. */
 const BEND_STEPS = 14;
 
 /**
- * The ways of all resting cables. A cable leaves its socket downwards, runs sideways in the free strip below the print,
- * takes a lane of a side channel, and enters the other socket from below; between racks it goes over the tray.
- * Lanes depend only on which cables there are, never on the order in which they were plugged.
+ * Routes all connected cables. A cable drops from its port, runs horizontally below the labels, follows a
+ * lane in a side channel, and enters the other port from below. Cables between racks use the overhead tray.
+ * Lane assignment does not depend on the order in which the cables were connected.
  */
 export function routeCables(viewModel: RackViewModel, layout: RoomLayout): readonly CableRoute[] {
   const plans = viewModel.cables
@@ -71,7 +71,7 @@ export function routeCables(viewModel: RackViewModel, layout: RoomLayout): reado
   }));
 }
 
-/** The curve of a cable that hangs between two points, for the one in the hand. */
+/** Returns a sagging curve between two points, used to draw the cable that is being dragged. */
 export function hangingCurve(from: Point, to: Point, pieces = 24): readonly Point[] {
   const distance = Math.hypot(to.x - from.x, to.y - from.y);
   const sag = Math.min(150, 24 + distance * 0.28);
@@ -81,7 +81,10 @@ export function hangingCurve(from: Point, to: Point, pieces = 24): readonly Poin
   });
 }
 
-/** Data to the left, storage to the right; of two supplies the second takes the right, so that feeds stay apart. */
+/**
+ * Routes network cables on the left and storage cables on the right. The second power supply's cable also
+ * runs on the right, to keep the power feeds apart.
+ */
 function channelOf(cable: CableView, from: PlacedPort, to: PlacedPort, layout: RoomLayout): Channel {
   if (cable.cableKind === 'fc' || cable.cableKind === 'scsi') return 'right';
   if (cable.cableKind !== 'power') return 'left';
@@ -98,7 +101,10 @@ function crossesRacks(plan: Plan): boolean {
 const laneKey = (plan: Plan, end: PlacedPort): string => `${plan.cable.id}|${end.rack}`;
 const stripKey = (plan: Plan, end: PlacedPort): string => `${plan.cable.id}|${end.id}`;
 
-/** Middle of a cable's lane by cable and rack: longest stretches outermost, lanes shared where stretches do not meet. */
+/**
+ * Returns the x coordinate of each lane, keyed by cable and rack. The longest spans are outermost, and spans
+ * that do not overlap share a lane.
+ */
 function assignLanes(plans: readonly Plan[], layout: RoomLayout): ReadonlyMap<string, number> {
   const spans = plans.flatMap((plan): Span[] => {
     const [a, b] = plan.ends;
@@ -152,7 +158,7 @@ function packLanes(spans: readonly Span[]): readonly (readonly Span[])[] {
   return lanes;
 }
 
-/** A level stretch of a cable below a device, from its socket to the side channel. */
+/** A horizontal cable run below a device, from the port to the side channel. */
 interface Stretch {
   readonly key: string;
   readonly end: PlacedPort;
@@ -162,8 +168,8 @@ interface Stretch {
 }
 
 /**
- * Height of each cable in the strip below its socket. On either side the nearer to the channel runs the higher, so that
- * none crosses another of its side; one of the right steps below those of the left that it would lie on.
+ * Returns the y coordinate of each horizontal run. Ports closer to the channel get higher runs, so cables on
+ * the same side never cross. A run to the right is moved below any run to the left that it would overlap.
  */
 function assignStrips(
   plans: readonly Plan[],
@@ -232,7 +238,7 @@ function cornersOf(
   return [...out, up, down, ...back];
 }
 
-/** Rounds each corner and lets long level stretches hang through a little. */
+/** Rounds each corner and adds a slight sag to long horizontal runs. */
 function roundCorners(corners: readonly Point[]): readonly Point[] {
   const points: Point[] = [];
   corners.forEach((corner, index) => {
@@ -252,7 +258,7 @@ function roundCorners(corners: readonly Point[]): readonly Point[] {
   return points;
 }
 
-/** A level stretch hangs; a steep one is straight. */
+/** Appends a segment. Long horizontal segments sag, and all others are straight. */
 function addStretch(points: Point[], to: Point): void {
   const from = points.at(-1);
   const length = from === undefined ? 0 : distance(from, to);

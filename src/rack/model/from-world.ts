@@ -24,13 +24,12 @@ import type {
   RackViewModel,
 } from './view-model.ts';
 
-/** Least height of a rack. */
 const LEAST_UNITS = 8;
 
-/** Watts that a running device draws from the UPS, for its display: an estimate, not a rule of the engine. */
+/** The UPS load shown for each connected device. It is an estimate that does not affect the simulation. */
 const LOAD_PER_DEVICE_PERCENT = 14;
 
-/** What the room shows of a world. Pure: the same world gives an equal view model. */
+/** Builds the rack room's view model from the world. This function is pure. */
 export function viewModelOf(world: World): RackViewModel {
   const devices = rows(world, 'device').map((device) => deviceView(world, device));
   return {
@@ -40,7 +39,10 @@ export function viewModelOf(world: World): RackViewModel {
   };
 }
 
-/** All racks of a room are as high as the highest device needs, or as there is room for more: the smaller the room, the larger it is seen. */
+/**
+ * Gives every rack the smallest height that fits the topmost device and the space reserved for installing
+ * more. Shorter racks can be displayed at a larger scale.
+ */
 function racksOf(devices: readonly DeviceView[], atLeast: number): readonly RackView[] {
   const tops = devices.map((device) => device.unit + device.heightUnits - 1);
   const units = Math.max(LEAST_UNITS, atLeast, ...tops);
@@ -90,7 +92,7 @@ function slotsOf({ slots = 0, cards = [] }: Device): readonly string[] {
   });
 }
 
-/** The engine's status in the words on the machine: a server that runs Windows is UP, everything else is ON. */
+/** Maps the engine's status to the name plate status. A running server is UP, and any other device is ON. */
 function statusOf(world: World, device: Device): DeviceStatus {
   const status = engineStatus(world, device.id);
   if (status === 'broken') return 'fault';
@@ -133,13 +135,13 @@ function portView(world: World, port: Port): PortView {
   };
 }
 
-/** Beside a SCSI socket stands its id, and a bar behind it where the bus ends there (T-15). */
+/** Appends the SCSI ID to a SCSI port's label, followed by a bar if the port terminates the bus (T-15). */
 function labelOf(world: World, { id, label }: Port): string {
   const scsi = scsiSetting(world, id);
   return scsi === null ? label : `${label} ID${scsi.id}${scsi.terminated ? ' ▮' : ''}`;
 }
 
-/** Data moves when a computer that runs Windows is at one end, or neither end is a computer. */
+/** A cable carries traffic if either end is a running computer, or if neither end is a computer. */
 function hasTraffic(world: World, cable: Cable): boolean {
   const computers = [cable.from, cable.to]
     .map((end) => world.entities.port[end])
@@ -161,7 +163,7 @@ function diskView(world: World, disk: Disk, array: Device): DiskView {
   return { number: disk.number, letter: disk.volume?.letter ?? '', lamp };
 }
 
-/** Share of the UPS's capacity in use: each running device on it takes the same part. */
+/** Returns the UPS load as a percentage. Every connected device contributes equally. */
 function loadOf(world: World, ups: Device): number {
   const fed = portsOf(world, ups).filter((port) => portLink(world, port.id) === 'up').length;
   return Math.min(100, fed * LOAD_PER_DEVICE_PERCENT);

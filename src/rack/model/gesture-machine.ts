@@ -4,26 +4,26 @@ import type { Point } from './cable-routes.ts';
 import type { RoomHit } from './layout.ts';
 import type { RackIntent, ShelfCable } from './view-model.ts';
 
-/** A pointer has to move this far, in CSS pixels, before a press becomes a drag; hands tremble. */
+/** The distance in CSS pixels that turns a press into a drag. Smaller movements are treated as jitter. */
 export const DRAG_THRESHOLD = 6;
 
-/** So long the power button is held before the power goes, in ms of the trainee's own time. */
+/** How long the power button must be held to force the power off, in wall-clock milliseconds. */
 export const HOLD_MS = 4_000;
 
-/** The cable end that sits in a port. */
+/** A cable end that is plugged into a port. */
 export interface PluggedEnd {
   readonly cable: CableId;
   readonly cableKind: CableKind;
   readonly otherPort: PortId;
 }
 
-/** A pointer event with what lies under it: facts come in the event, so that the machine needs no room. */
+/** Pointer events include their hit test result, so the state machine does not need the room layout. */
 interface PointerFacts {
   readonly hit: RoomHit;
   readonly at: Point;
 }
 
-/** What the hand does. `refusal` is why the port under the pointer cannot take the plug, or null. */
+/** Pointer input. `refusal` is the reason why the port under the pointer rejects the plug, or null. */
 export type GestureEvent =
   | ({ readonly type: 'DOWN'; readonly plugged: PluggedEnd | null } & PointerFacts)
   | ({ readonly type: 'MOVE' } & PointerFacts)
@@ -31,12 +31,12 @@ export type GestureEvent =
   | { readonly type: 'CANCEL' }
   | { readonly type: 'SHELF'; readonly cable: ShelfCable };
 
-/** What the gesture tells the outside. */
+/** An event that the gesture machine emits. */
 export type GestureOutput =
   | { readonly type: 'intent'; readonly intent: RackIntent }
   | { readonly type: 'refused'; readonly port: PortId; readonly note: string };
 
-/** The hand: where the fixed end is, which plug was lifted, where the loose end hangs. */
+/** The state of a cabling gesture, including the fixed end, the unplugged end and the pointer position. */
 export interface GestureContext {
   readonly shelf: ShelfCable;
   readonly origin: Point;
@@ -55,8 +55,9 @@ const samePort = (hit: RoomHit, port: PortId | null | undefined): boolean =>
   hit.kind === 'port' && hit.port === port;
 
 /**
- * Wiring with one pointer: drag from port to port, or click one port and then the other. A click or drag on a plugged
- * port lifts that plug; let go over nothing and the cable is out; Escape puts everything back.
+ * Handles cabling with a single pointer. The user drags between two ports or clicks each in turn. Starting on
+ * an occupied port picks up its plug, and releasing the plug away from any port disconnects the cable. Escape
+ * cancels the gesture.
  */
 export const gestureMachine = setup({
   types: {
@@ -67,14 +68,14 @@ export const gestureMachine = setup({
   },
   guards: {
     onPort: ({ event }) => event.type === 'DOWN' && event.hit.kind === 'port',
-    onThing: ({ event }) => event.type === 'DOWN' && event.hit.kind !== 'port',
+    onNonPort: ({ event }) => event.type === 'DOWN' && event.hit.kind !== 'port',
     movedFar: ({ context, event }) =>
       event.type === 'MOVE' &&
       Math.hypot(event.at.x - context.origin.x, event.at.y - context.origin.y) >= DRAG_THRESHOLD,
-    backHome: ({ context, event }) =>
+    isAtOriginalPort: ({ context, event }) =>
       event.type === 'UP' &&
       (samePort(event.hit, context.lifted?.port) || samePort(event.hit, context.fixedPort)),
-    refusedHere: ({ event }) => event.type === 'UP' && event.hit.kind === 'port' && event.refusal !== null,
+    isRejected: ({ event }) => event.type === 'UP' && event.hit.kind === 'port' && event.refusal !== null,
     onPower: ({ context }) => context.pressed.kind === 'power',
     overPort: ({ event }) => event.type === 'UP' && event.hit.kind === 'port',
   },
@@ -93,7 +94,7 @@ export const gestureMachine = setup({
       const { cable, cableKind, otherPort } = event.plugged;
       return { fixedPort: otherPort, lifted: { cable, cableKind, port: event.hit.port } };
     }),
-    emptyTheHand: assign(emptyHand),
+    resetGesture: assign(emptyHand),
     setShelf: assign(({ event }) => (event.type === 'SHELF' ? { shelf: event.cable } : {})),
     plugIn: enqueueActions(({ context, event, enqueue }) => {
       if (event.type !== 'UP' || event.hit.kind !== 'port' || context.fixedPort === null) return;
@@ -109,7 +110,7 @@ export const gestureMachine = setup({
         intent: { type: 'connect', from: fixedPort, to: event.hit.port, cableKind },
       });
     }),
-    /** A plug that does not fit is tried all the same: the engine refuses it, and the mistake is in the log. */
+    /** Submits an invalid connection anyway, so that the engine rejects it and logs the mistake. */
     tryAnyway: enqueueActions(({ context, event, enqueue }) => {
       if (
         event.type !== 'UP' ||
@@ -123,7 +124,7 @@ export const gestureMachine = setup({
         intent: { type: 'connect', from: context.fixedPort, to: event.hit.port, cableKind: context.shelf },
       });
     }),
-    letGo: enqueueActions(({ context, enqueue }) => {
+    dropPlug: enqueueActions(({ context, enqueue }) => {
       const { lifted } = context;
       if (lifted !== null)
         enqueue.emit({
@@ -131,8 +132,8 @@ export const gestureMachine = setup({
           intent: { type: 'disconnect', cable: lifted.cable, port: lifted.port },
         });
     }),
-    /** A lifted plug stays where it was: nothing is commanded, so the reason must be told here. */
-    sayRefused: enqueueActions(({ context, event, enqueue }) => {
+    /** A rejected move of an existing plug sends no command, so the reason must be reported here. */
+    reportRejection: enqueueActions(({ context, event, enqueue }) => {
       if (event.type !== 'UP' || event.hit.kind !== 'port' || context.lifted === null) return;
       enqueue.emit({ type: 'refused', port: event.hit.port, note: event.refusal ?? '' });
     }),
@@ -140,7 +141,7 @@ export const gestureMachine = setup({
       if (context.pressed.kind !== 'power') return;
       enqueue.emit({ type: 'intent', intent: { type: 'holdPower', device: context.pressed.device } });
     }),
-    pressThing: enqueueActions(({ context, event, enqueue }) => {
+    emitClick: enqueueActions(({ context, event, enqueue }) => {
       if (event.type !== 'UP') return;
       const intent = intentOfPress(context.pressed, event.hit);
       if (intent !== null) enqueue.emit({ type: 'intent', intent });
@@ -160,11 +161,11 @@ export const gestureMachine = setup({
   on: { SHELF: { actions: 'setShelf' } },
   states: {
     idle: {
-      entry: 'emptyTheHand',
+      entry: 'resetGesture',
       on: {
         DOWN: [
           { guard: 'onPort', target: 'pressingPort', actions: ['press', 'take'] },
-          { guard: 'onThing', target: 'pressingThing', actions: 'press' },
+          { guard: 'onNonPort', target: 'pressingNonPort', actions: 'press' },
         ],
         MOVE: { actions: 'follow' },
       },
@@ -176,12 +177,12 @@ export const gestureMachine = setup({
         CANCEL: 'idle',
       },
     },
-    /** The power button goes off while it is still held, as on the machine. */
-    pressingThing: {
+    /** As on real hardware, the power turns off while the button is still held. */
+    pressingNonPort: {
       after: { holdMs: { guard: 'onPower', target: 'idle', actions: 'holdPower' } },
       on: {
         MOVE: { guard: 'movedFar', target: 'panning', actions: 'follow' },
-        UP: { target: 'idle', actions: ['follow', 'pressThing'] },
+        UP: { target: 'idle', actions: ['follow', 'emitClick'] },
         CANCEL: 'idle',
       },
     },
@@ -190,10 +191,10 @@ export const gestureMachine = setup({
       on: {
         MOVE: { actions: 'follow' },
         UP: [
-          { guard: 'backHome', target: 'idle' },
-          { guard: 'refusedHere', target: 'idle', actions: ['sayRefused', 'tryAnyway'] },
+          { guard: 'isAtOriginalPort', target: 'idle' },
+          { guard: 'isRejected', target: 'idle', actions: ['reportRejection', 'tryAnyway'] },
           { guard: 'overPort', target: 'idle', actions: 'plugIn' },
-          { target: 'idle', actions: 'letGo' },
+          { target: 'idle', actions: 'dropPlug' },
         ],
         CANCEL: 'idle',
       },
@@ -209,20 +210,20 @@ export const gestureMachine = setup({
       on: {
         MOVE: [{ guard: 'movedFar', target: 'carryingMoved', actions: 'follow' }, { actions: 'follow' }],
         UP: [
-          { guard: 'backHome', target: 'idle' },
-          { guard: 'refusedHere', target: 'carrying', actions: ['follow', 'sayRefused', 'tryAnyway'] },
+          { guard: 'isAtOriginalPort', target: 'idle' },
+          { guard: 'isRejected', target: 'carrying', actions: ['follow', 'reportRejection', 'tryAnyway'] },
           { guard: 'overPort', target: 'idle', actions: 'plugIn' },
-          { target: 'idle', actions: 'letGo' },
+          { target: 'idle', actions: 'dropPlug' },
         ],
         CANCEL: 'idle',
       },
     },
-    /** The trainee pans with the cable in the hand, or drags from port to port after all. */
+    /** After picking up a cable with a click, the trainee is either panning or dragging it to a port. */
     carryingMoved: {
       on: {
         MOVE: { actions: 'follow' },
         UP: [
-          { guard: 'refusedHere', target: 'carrying', actions: ['follow', 'sayRefused', 'tryAnyway'] },
+          { guard: 'isRejected', target: 'carrying', actions: ['follow', 'reportRejection', 'tryAnyway'] },
           { guard: 'overPort', target: 'idle', actions: 'plugIn' },
           { target: 'carrying', actions: 'follow' },
         ],
@@ -232,28 +233,25 @@ export const gestureMachine = setup({
   },
 });
 
-/** Whether a cable is in the hand in this state. */
+/** Whether the user is holding a cable in this state. */
 export function holdsCable(state: string): boolean {
   return (
     state === 'dragging' || state === 'carrying' || state === 'carryingPressed' || state === 'carryingMoved'
   );
 }
 
-/** Whether a finger rests on something in this state. */
+/** Whether the pointer is pressed on anything other than a port in this state. */
 export function pressesThing(state: string): boolean {
-  return state === 'pressingThing';
+  return state === 'pressingNonPort';
 }
 
-/**
- * How much of the time is over for which a power button has to be held, from 0 to 1. Where motion is reduced it grows by a
- * quarter at a time.
- */
+/** Returns the progress of a power button hold, from 0 to 1. With reduced motion, it advances in quarters. */
 export function heldShare(heldMs: number, reducedMotion: boolean): number {
   const share = Math.min(1, Math.max(0, heldMs / HOLD_MS));
   return reducedMotion ? Math.floor(share * 4) / 4 : share;
 }
 
-/** Whether moving the pointer moves the room in this state. */
+/** Whether pointer movement pans the view in this state. */
 export function pansRoom(state: string): boolean {
   return state === 'panning' || state === 'carryingMoved';
 }

@@ -10,12 +10,12 @@ import {
 } from './gesture-machine.ts';
 import type { ShelfCable } from './view-model.ts';
 
-/** The running gesture of one canvas. */
+/** A running gesture machine for one canvas. */
 export interface Gesture {
   send(event: GestureEvent): void;
-  /** Whether a cable is in the hand. */
+  /** Whether the user is holding a cable. */
   holding(): boolean;
-  /** Whether moving the pointer moves the room. */
+  /** Whether pointer movement currently pans the view. */
   panning(): boolean;
   /** Whether a power button is held down. */
   onPower(): boolean;
@@ -23,7 +23,7 @@ export interface Gesture {
   stop(): void;
 }
 
-/** Starts the gesture machine; what it says goes to `onOutput` as it happens. */
+/** Starts the gesture machine and forwards each event that it emits to `onOutput`. */
 export function createGesture(shelf: ShelfCable, onOutput: (output: GestureOutput) => void): Gesture {
   const actor = createActor(gestureMachine, { input: { shelf } });
   actor.on('intent', onOutput);

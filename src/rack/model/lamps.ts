@@ -2,7 +2,7 @@ import { artSideOf } from './art.ts';
 import type { RoomLayout } from './layout.ts';
 import type { DeviceView, LampState, PortView, RackViewModel } from './view-model.ts';
 
-/** A lamp in the room: where it is, how large, what it says. `key` is `<device id>#<lamp>`. */
+/** An LED's position, radius and state. `key` has the form `<device id>#<LED name>`. */
 export interface Lamp {
   readonly key: string;
   readonly x: number;
@@ -11,7 +11,7 @@ export interface Lamp {
   readonly state: LampState;
 }
 
-/** All lamps of this side that give light. Dark ones are part of the drawings. */
+/** Lists the steady and blinking LEDs on the visible side. Unlit LEDs are part of the device drawings. */
 export function lampsOf(viewModel: RackViewModel, layout: RoomLayout): readonly Lamp[] {
   return viewModel.devices.flatMap((device) => {
     const box = layout.devices.get(device.id);
@@ -40,24 +40,28 @@ function lampState(device: DeviceView, ports: ReadonlyMap<string, PortView>, key
   return port.active ? 'activity' : 'off';
 }
 
-/** Amber as long as a dead disk is in the bay, also while the server is off: it has to be off to get a new one. */
+/**
+ * A failed system disk shows amber even while the server is off, because it must be off for the replacement.
+ */
 function systemDiskLamp(device: DeviceView): LampState {
   if (!device.powered || device.systemDisk === 'none') return 'off';
   if (device.systemDisk === 'dead') return 'warning';
   return device.lamp === 'off' ? 'off' : 'good';
 }
 
-/** Green with electricity; red when this supply has none while the device runs on another. */
+/** A power supply shows green if it has power, and red if it is broken or only another supply has power. */
 function supplyLamp(device: DeviceView, port: PortView | undefined): LampState {
   if (port === undefined) return 'off';
   if (port.link === 'up') return port.broken ? 'fault' : 'good';
   return device.powered ? 'fault' : 'off';
 }
 
-/** Length of a step of the slow blinking, in ms: at most four frames a second. */
+/** Duration of one blink step. It keeps blinking below four frames per second. */
 export const BLINK_STEP_MS = 320;
 
-/** Whether a lamp is lit at a step. Activity flickers irregularly, a fault gives two short flashes and a pause. */
+/**
+ * Whether an LED is lit at a blink step. Activity LEDs flicker, and fault LEDs flash twice and then pause.
+ */
 export function isLit(lamp: Lamp, step: number): boolean {
   if (lamp.state === 'fault') return step % 6 === 0 || step % 6 === 2;
   if (lamp.state !== 'activity') return true;
@@ -66,7 +70,6 @@ export function isLit(lamp: Lamp, step: number): boolean {
   return ((mix ^ (mix >>> 9)) & 7) < 5;
 }
 
-/** Whether any lamp changes with time. */
 export function blinks(lamps: readonly Lamp[]): boolean {
   return lamps.some((lamp) => lamp.state === 'activity' || lamp.state === 'fault');
 }

@@ -3,7 +3,7 @@ import { artSideOf, DEVICE_WIDTH, socketsOf, UNIT_HEIGHT } from './art.ts';
 import type { ArtPort, Box } from './art-types.ts';
 import type { DeviceView, RackSide, RackViewModel } from './view-model.ts';
 
-/** Measures of a rack drawing, in mm; they follow `drawings/rack.ts`. */
+/** Rack dimensions in mm. They must match `drawings/rack.ts`. */
 export const rackMeasures = {
   width: 632,
   top: 40,
@@ -13,18 +13,20 @@ export const rackMeasures = {
   channelWidth: 46,
   gap: 64,
   margin: 34,
-  /** Room above a single rack for its light, and above several for the cable tray too. */
+  /**
+   * Clearance above the racks for the lights. Rooms with several racks also need space for the cable tray.
+   */
   ceiling: 52,
   ceilingWithTray: 104,
-  /** Floor below the racks. */
+  /** Height of the floor area below the racks. */
   floor: 46,
   trayY: 62,
 } as const;
 
-/** Cables that hang into an empty unit keep this far from the device below it, in mm. */
+/** Minimum clearance between cables that hang into an empty unit and the device below, in mm. */
 const GAP_EDGE = 6;
 
-/** A rack on the floor of the room. `unitsBottom` is the lower edge of unit 1. */
+/** A rack's position in the room. `unitsBottom` is the bottom edge of unit 1. */
 export interface PlacedRack extends Box {
   readonly id: string;
   readonly units: number;
@@ -32,44 +34,44 @@ export interface PlacedRack extends Box {
   readonly unitsBottom: number;
 }
 
-/** A socket in the room. */
+/** A port's position in the room. */
 export interface PlacedPort extends Box {
   readonly id: PortId;
   readonly device: DeviceId;
   readonly rack: string;
-  /** Middle of the socket. */
+  /** The center of the port. */
   readonly cx: number;
   readonly cy: number;
-  /** Height at which the first cable runs sideways below it, and how far down others may follow. */
+  /** The y coordinate of the first horizontal cable run below the port, and the space for more runs. */
   readonly laneY: number;
   readonly laneRoom: number;
 }
 
-/** Something to press: the way to the screen, the power button, a disk that is dead. */
+/** A clickable area: the server screen button, the power button or a failed system disk. */
 export interface PlacedHit extends Box {
   readonly device: DeviceId;
   readonly action: 'console' | 'power' | 'systemDisk';
 }
 
-/** Where everything is, in mm of the room. */
+/** The positions of all objects, in room coordinates (mm). */
 export interface RoomLayout {
   readonly side: RackSide;
   readonly width: number;
   readonly height: number;
   readonly racks: readonly PlacedRack[];
   readonly devices: ReadonlyMap<DeviceId, Box>;
-  /** Sockets that can be seen from this side. */
+  /** The ports that are visible from this side. */
   readonly ports: ReadonlyMap<PortId, PlacedPort>;
   readonly hits: readonly PlacedHit[];
 }
 
-/** What lies under a point. */
+/** The result of a hit test. */
 export type RoomHit =
   | { readonly kind: 'port'; readonly port: PortId; readonly device: DeviceId }
   | { readonly kind: PlacedHit['action'] | 'device'; readonly device: DeviceId }
   | { readonly kind: 'background' };
 
-/** Places racks side by side, devices in their units, sockets and buttons where the drawings have them. */
+/** Arranges the racks side by side and positions their devices, ports and buttons. */
 export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout {
   const m = rackMeasures;
   const tallest = Math.max(1, ...viewModel.racks.map((rack) => rack.units)) * UNIT_HEIGHT;
@@ -111,7 +113,7 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
   };
 }
 
-/** What lies under a point of the room; sockets are a little larger to the finger than to the eye. */
+/** Returns the object at a point in the room. Ports are enlarged by `reach` to make them easier to hit. */
 export function hitAt(layout: RoomLayout, x: number, y: number, reach = 3): RoomHit {
   const port = nearestPort(layout, x, y, reach);
   if (port !== null) return { kind: 'port', port: port.id, device: port.device };
@@ -155,7 +157,7 @@ function deviceBox(device: DeviceView, racks: readonly PlacedRack[]): Box | null
   };
 }
 
-/** Height of the empty units right below a device, in mm. */
+/** Returns the height of the empty units directly below a device, in mm. */
 function freeBelow(device: DeviceView, devices: readonly DeviceView[]): number {
   const tops = devices
     .filter((other) => other.rack === device.rack && other.unit < device.unit)
@@ -186,7 +188,7 @@ function placePorts(device: DeviceView, box: Box, free: number, ports: Map<PortI
   }
 }
 
-/** Whether cables of this socket hang along the lower edge of the device, and so may hang into an empty unit below. */
+/** Whether the port's cables run along the device's bottom edge and can hang into an empty unit below. */
 function isLowest(socket: ArtPort, box: Box): boolean {
   return socket.laneY + socket.laneRoom > box.height - 6;
 }

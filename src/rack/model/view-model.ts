@@ -1,12 +1,12 @@
 import type { CableId, CableKind, DeviceId, DeviceKind, PortId, PortKind } from '#domain';
 
-/** Which side of the racks is shown. Sockets are at the rear, power buttons and disks at the front. */
+/** The visible side of the racks. Ports are at the rear, and power buttons and disks are at the front. */
 export type RackSide = 'front' | 'rear';
 
-/** What a port's lamps say: nothing plugged, plugged but dark, link. */
+/** A port's link state. `empty` means that no cable is connected. */
 export type PortLink = 'empty' | 'down' | 'up' | 'off' | 'noPower';
 
-/** The words beside a device's status lamp, as keys of the `rack` texts. */
+/** The status shown next to a device's status LED. Each value has a translation in the `rack` namespace. */
 export type DeviceStatus =
   | 'up'
   | 'starting'
@@ -19,34 +19,32 @@ export type DeviceStatus =
   | 'fault'
   | 'on';
 
-/** How a lamp looks; each state has its own shape or rhythm besides its colour. */
+/** An LED's appearance. Shapes and blink patterns supplement the colors. */
 export type LampState = 'off' | 'good' | 'activity' | 'warning' | 'fault';
 
-/** A socket as the room shows it. */
 export interface PortView {
   readonly id: PortId;
-  /** The port's own name, `nic1`: the key of its anchor in the drawing. */
+  /** The port name without the device, such as `nic1`. It is also the anchor key in the drawing. */
   readonly key: string;
   readonly label: string;
-  /** What Windows calls the connection of a LAN port; empty for any other. */
+  /** The Windows connection name of a LAN port. Empty for other ports. */
   readonly connection: string;
   readonly portKind: PortKind;
   readonly cable: CableId | null;
   readonly link: PortLink;
-  /** Whether data moves over the link, so that its lamp blinks. */
+  /** Whether the link carries traffic, which makes its activity LED blink. */
   readonly active: boolean;
   readonly broken: boolean;
 }
 
-/** A disk of an array, for its lamp and letter at the front. */
+/** A storage array disk, shown on the front panel with an LED and a drive letter. */
 export interface DiskView {
   readonly number: number;
-  /** Drive letter without colon; empty while it has none. */
+  /** The drive letter without the colon. Empty if none is assigned. */
   readonly letter: string;
   readonly lamp: LampState;
 }
 
-/** A device as the room shows it. */
 export interface DeviceView {
   readonly id: DeviceId;
   readonly name: string;
@@ -57,21 +55,20 @@ export interface DeviceView {
   readonly heightUnits: number;
   readonly status: DeviceStatus;
   readonly lamp: LampState;
-  /** Whether it gets electricity: dark devices have no lamps. */
+  /** Whether the device is receiving power. */
   readonly powered: boolean;
   readonly hasPowerButton: boolean;
   readonly hasConsole: boolean;
   readonly ports: readonly PortView[];
-  /** The key of the socket in each slot for cards; empty for a slot without a card. */
+  /** The port key of the card in each expansion slot, or an empty string for an empty slot. */
   readonly slots: readonly string[];
   readonly disks: readonly DiskView[];
-  /** The disk with a server's Windows, in its first bay; a dead one can be replaced there. */
+  /** The state of the Windows system disk in the first drive bay. A failed disk can be replaced there. */
   readonly systemDisk: 'none' | 'good' | 'dead';
-  /** Share of its capacity that a UPS gives, in per cent; null for everything else. */
+  /** The load as a percentage of capacity, or null if the device is not a UPS. */
   readonly loadPercent: number | null;
 }
 
-/** A cable as the room shows it. */
 export interface CableView {
   readonly id: CableId;
   readonly cableKind: CableKind;
@@ -79,40 +76,39 @@ export interface CableView {
   readonly to: PortId;
 }
 
-/** A rack with its height. */
 export interface RackView {
   readonly id: string;
   readonly units: number;
 }
 
-/** Everything that the room shows, as plain data in a fixed order. */
+/** Everything that the rack room displays, as plain data in a stable order. */
 export interface RackViewModel {
   readonly racks: readonly RackView[];
   readonly devices: readonly DeviceView[];
   readonly cables: readonly CableView[];
 }
 
-/** What may be plugged where: the answer of the engine, asked through the app. */
+/** The engine's verdict on connecting a cable to a port. */
 export interface LegalTarget {
   readonly port: PortId;
   readonly ok: boolean;
-  /** The cable that would be used (`auto` resolved). */
+  /** The cable type that would be used, with `auto` resolved. */
   readonly cableKind: CableKind;
-  /** Why not, or what to mind, in the trainee's language; empty when there is nothing to say. */
+  /** A localized rejection reason or warning. Empty if there is neither. */
   readonly note: string;
 }
 
-/** The cable that the trainee took from the shelf; `auto` picks the one that fits. */
+/** The cable type that the trainee selected. `auto` chooses a type that fits the ports. */
 export type ShelfCable = CableKind | 'auto';
 
-/** What the trainee wants, for the app to turn into commands. */
+/** A user action in the rack room, which the application converts to commands. */
 export type RackIntent =
   | { readonly type: 'connect'; readonly from: PortId; readonly to: PortId; readonly cableKind: ShelfCable }
   | { readonly type: 'disconnect'; readonly cable: CableId; readonly port: PortId }
   | { readonly type: 'pressPower'; readonly device: DeviceId }
-  /** The button was held until the power goes. */
+  /** The power button was held long enough to force the power off. */
   | { readonly type: 'holdPower'; readonly device: DeviceId }
-  /** The dead disk of a server was taken out for a new one. */
+  /** The trainee asked to replace a server's failed system disk. */
   | { readonly type: 'replaceDisk'; readonly device: DeviceId }
   | { readonly type: 'openConsole'; readonly device: DeviceId }
   | { readonly type: 'select'; readonly device: DeviceId | null };

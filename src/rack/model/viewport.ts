@@ -1,7 +1,7 @@
 import type { Box } from './art-types.ts';
 import type { Point } from './cable-routes.ts';
 
-/** How the room lies on the canvas: `canvas = room * zoom + offset`, in canvas pixels. */
+/** The transform from room coordinates to canvas pixels: `canvas = room * zoom + offset`. */
 export interface Viewport {
   readonly zoom: number;
   readonly x: number;
@@ -14,10 +14,12 @@ export interface Size {
   readonly height: number;
 }
 
-/** Closest look at one port: canvas pixels a mm, for a screen with one canvas pixel a CSS pixel. */
+/** The maximum zoom, in canvas pixels per mm at a device pixel ratio of 1. */
 export const MAX_ZOOM = 6;
 
-/** The whole room in the middle of the canvas, on whole pixels so that baked pictures stay sharp. */
+/**
+ * Fits and centers the room on the canvas. Offsets are whole pixels so that prerendered images stay sharp.
+ */
 export function fitRoom(room: Size, canvas: Size): Viewport {
   const zoom = Math.min(canvas.width / room.width, canvas.height / room.height);
   return {
@@ -27,7 +29,7 @@ export function fitRoom(room: Size, canvas: Size): Viewport {
   };
 }
 
-/** A box of the room with some space around it in the middle of the canvas. */
+/** Fits and centers an area of the room on the canvas, with a small margin. */
 export function fitBox(box: Box, room: Size, canvas: Size, maxZoom: number): Viewport {
   const zoom = Math.min(maxZoom, (canvas.width * 0.94) / box.width, (canvas.height * 0.94) / box.height);
   return clampViewport(
@@ -42,7 +44,7 @@ export function fitBox(box: Box, room: Size, canvas: Size, maxZoom: number): Vie
   );
 }
 
-/** Zooms about a canvas point, which stays where it is. */
+/** Zooms while keeping the canvas point `at` fixed. */
 export function zoomAbout(
   view: Viewport,
   factor: number,
@@ -63,8 +65,9 @@ export function zoomAbout(
 }
 
 /**
- * Keeps the zoom between the whole room and one port, and the view within what is seen when the whole room is: so every
- * point can be zoomed at without moving, the wall beside the racks too.
+ * Clamps the zoom between the whole-room view and `maxZoom`, and limits panning to the area that the
+ * whole-room view covers. This lets the user zoom in on any point, including the wall, without the view
+ * shifting.
  */
 export function clampViewport(view: Viewport, room: Size, canvas: Size, maxZoom: number): Viewport {
   const fit = fitRoom(room, canvas);
@@ -77,17 +80,19 @@ export function clampViewport(view: Viewport, room: Size, canvas: Size, maxZoom:
   };
 }
 
-/** From canvas pixels to mm of the room. */
+/** Converts canvas pixels to room coordinates (mm). */
 export function toRoom(view: Viewport, point: Point): Point {
   return { x: (point.x - view.x) / view.zoom, y: (point.y - view.y) / view.zoom };
 }
 
-/** From mm of the room to canvas pixels. */
+/** Converts room coordinates (mm) to canvas pixels. */
 export function toCanvas(view: Viewport, point: Point): Point {
   return { x: point.x * view.zoom + view.x, y: point.y * view.zoom + view.y };
 }
 
-/** A view on the way from one to another; `t` runs from 0 to 1. The zoom changes by factors, so that it feels even. */
+/**
+ * Interpolates between viewports for `t` from 0 to 1. Zoom changes geometrically so that it looks uniform.
+ */
 export function between(from: Viewport, to: Viewport, t: number): Viewport {
   const eased = t * t * (3 - 2 * t);
   const zoom = from.zoom * (to.zoom / from.zoom) ** eased;
@@ -95,7 +100,7 @@ export function between(from: Viewport, to: Viewport, t: number): Viewport {
   return { zoom, x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
-/** `origin` is where the room would begin if the picture of the whole room, `scale` times as large, began at 0. */
+/** `origin` is the room's offset within the whole-room view after that view is enlarged by `scale`. */
 function clampAxis(offset: number, origin: number, canvas: number, scale: number): number {
   const least = Math.round(origin + canvas - canvas * scale);
   return Math.min(Math.round(origin), Math.max(least, Math.round(offset)));

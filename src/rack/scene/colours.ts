@@ -1,13 +1,13 @@
 import type { CableKind, DeviceStatus, LampState } from '#rack/model';
 
-/** A cable's jacket: body, lit edge, shadow edge. */
+/** The base, highlight and shadow colors of a cable jacket. */
 export interface CableColours {
   readonly body: string;
   readonly gloss: string;
   readonly dark: string;
 }
 
-/** Colours of the cable kinds; each kind also has its own plug and a printed sleeve. */
+/** Jacket colors by cable type. */
 export const cableColours: Readonly<Record<CableKind, CableColours>> = {
   lan: { body: '#2d7fd1', gloss: '#8cc4f7', dark: '#154a82' },
   crossover: { body: '#e8742a', gloss: '#ffbd8c', dark: '#8d3f0e' },
@@ -16,7 +16,7 @@ export const cableColours: Readonly<Record<CableKind, CableColours>> = {
   power: { body: '#8b98a2', gloss: '#dbe5ec', dark: '#3d474f' },
 };
 
-/** Core and glow of a lit lamp. */
+/** The core and glow colors of a lit LED. */
 export const lampColours: Readonly<Record<Exclude<LampState, 'off'>, { core: string; glow: string }>> = {
   good: { core: '#7dffb0', glow: '#2fe07f' },
   activity: { core: '#ffe0a0', glow: '#ffab2e' },
@@ -24,7 +24,7 @@ export const lampColours: Readonly<Record<Exclude<LampState, 'off'>, { core: str
   fault: { core: '#ff9b9b', glow: '#ff3b3b' },
 };
 
-/** Colour of a status word; the word itself says the same. */
+/** Status text colors. The text conveys the status without relying on color. */
 export const statusColours: Readonly<Record<DeviceStatus, string>> = {
   up: '#57e389',
   on: '#57e389',
@@ -38,8 +38,8 @@ export const statusColours: Readonly<Record<DeviceStatus, string>> = {
   fault: '#ff8080',
 };
 
-/** Ring around a port that may be plugged, one that may not, and the focus. */
+/** Highlight ring colors for a valid target port, an invalid one and the port under the pointer. */
 export const ringColours = { legal: '#3fb6ff', illegal: '#ff8080', hover: '#ffffff' } as const;
 
-/** Fonts on the machines; the family is loaded with the shell. */
+/** The font for device labels. The application shell loads it. */
 export const MONO = '"IBM Plex Mono", "DejaVu Sans Mono", monospace';

@@ -22,86 +22,91 @@ import {
   takeShaders,
 } from './start-phaser.ts';
 
-/** What the app gives the room. */
 export interface RackSceneOptions {
-  /** The element that the canvas fills; it needs a size of its own. */
+  /** The element that the canvas fills. Its size must not depend on its content. */
   readonly parent: HTMLElement;
-  /** What the room shows first. */
+  /** The initial view model. */
   readonly viewModel: RackViewModel;
   readonly text: RackText;
-  /** Asked each time, so that the setting can change while the room stands. */
+  /** A function, so that the setting can change while the scene is displayed. */
   readonly reducedMotion: () => boolean;
   readonly onIntent: (intent: RackIntent) => void;
-  /** A plug was tried where it may not go; `note` says why. */
+  /** Called when a plug is dropped on a port that rejects it. `note` gives the reason. */
   readonly onRefused?: (port: PortId, note: string) => void;
   /**
-   * Where the other plug may go when one end sits in `port`. With `lifted`, judge as if that cable were out.
-   * Ports that are missing from the answer get no ring and no reason.
+   * Returns the possible targets for a cable that has one end in `port`. If `lifted` is set, that cable is
+   * treated as disconnected. Ports omitted from the result get no highlight or explanation.
    */
   readonly getLegalTargets: (
     port: PortId,
     cable: ShelfCable,
     lifted: string | null,
   ) => readonly LegalTarget[];
-  /** The graphics context has been away for long, or, after that, is back: meanwhile the wiring list has to take over. */
+  /**
+   * Called with true if a lost WebGL context is not restored in time, and with false once it is restored. In
+   * between, the application should show the wiring list.
+   */
   readonly onAway?: (isAway: boolean) => void;
-  /** The page has other pixels than when the room was built, as after a zoom: it is blurred until it is built anew. */
+  /**
+   * Called when the device pixel ratio changes, for example after zooming. The scene is blurry until it is
+   * recreated.
+   */
   readonly onBlurred?: () => void;
 }
 
-/** The room as the app handles it. */
+/** The interface through which the application controls the rack room. */
 export interface RackScene {
-  /** Shows a new view model; only what differs is drawn again. */
+  /** Displays a new view model, redrawing only the layers that changed. */
   update(viewModel: RackViewModel): void;
-  /** Draws everything afresh; gives the same picture as `update`. */
+  /** Redraws everything. The result is identical to that of `update`. */
   rebuild(viewModel: RackViewModel): void;
   setText(text: RackText): void;
   setView(side: RackSide): void;
   view(): RackSide;
   setCable(cable: ShelfCable): void;
-  /** Frames a device and rides to it; null takes the frame away. */
+  /** Outlines a device and moves the camera to it. Pass null to remove the outline. */
   focusDevice(device: DeviceId | null): void;
   zoomToPort(port: PortId): void;
   zoomBy(factor: number): void;
   fit(): void;
   cancelGesture(): void;
-  /** Middle of a port in CSS pixels of the page; null when it cannot be seen from this side. */
+  /** Returns the center of a port on the page, in CSS pixels, or null if it is not on the visible side. */
   portScreenPosition(port: PortId): { x: number; y: number } | null;
-  /** The same for something to press on a device. */
+  /** Like `portScreenPosition`, but for a clickable area on a device. */
   hitScreenPosition(device: DeviceId, action: PlacedHit['action']): { x: number; y: number } | null;
-  /** Resolves when the room is drawn and stands still. */
+  /** Resolves when the room is fully rendered and the camera has stopped. */
   screenshotReady(): Promise<void>;
-  /** Draws one more frame. */
+  /** Requests one frame. */
   redraw(): void;
-  /** Frames drawn so far. */
+  /** Returns the number of frames drawn so far. */
   framesDrawn(): number;
   destroy(): void;
 }
 
-/** Does early what `createRackScene` will need, for a page that knows that a room is to come. Never rejects. */
+/** Starts Phaser and loads the fonts ahead of a `createRackScene` call. Never throws. */
 export function prepareRackScene(): void {
   startPhaserEarly();
   void loadFonts();
 }
 
-/** Builds the room in its element. Rejects when WebGL is missing. */
+/** Creates the scene inside `options.parent`. Rejects if WebGL is unavailable. */
 export async function createRackScene(options: RackSceneOptions): Promise<RackScene> {
   const [ground] = await Promise.all([takePhaser(), loadFonts()]);
   return new RoomOnPage(ground, options);
 }
 
-/** A graphics card that starts anew is back within this time; whoever waits for longer wants another way. */
+/** A GPU reset normally completes within this time. After that, the user needs a fallback. */
 const PATIENCE_MS = 5000;
 
-/** Phaser, its canvas, and the frames that it draws. */
+/** Owns the Phaser instance and its canvas, and schedules frames. */
 class RoomOnPage implements RackScene {
   readonly #game: Game;
-  /** Holds the pictures of what rests and, over them, Phaser's canvas with what lives. */
-  readonly #frame = document.createElement('div');
+  /** Contains the static layers and, above them, the Phaser canvas with the animated content. */
+  readonly #container = document.createElement('div');
   readonly #options: RackSceneOptions;
   readonly #pixelRatio = pixelRatio();
   readonly #room: RackRoom;
-  readonly #stops: (() => void)[] = [];
+  readonly #cleanups: (() => void)[] = [];
   #viewModel: RackViewModel = { racks: [], devices: [], cables: [] };
   #frameRequest: number | null = null;
   #lastFrameAt = 0;
@@ -111,18 +116,18 @@ class RoomOnPage implements RackScene {
   constructor({ game, scene }: PhaserGround, options: RackSceneOptions) {
     this.#game = game;
     this.#options = options;
-    // Counted where Phaser draws, so that a frame that nobody asked for is counted as well.
+    // Count frames in Phaser's render event so that unrequested frames are included.
     game.events.on('postrender', () => {
       this.#frames += 1;
     });
     const { canvas } = game;
     let pointer = '';
-    this.#frame.style.cssText = 'position:relative;width:100%;height:100%;overflow:hidden';
-    options.parent.append(this.#frame);
+    this.#container.style.cssText = 'position:relative;width:100%;height:100%;overflow:hidden';
+    options.parent.append(this.#container);
     this.#room = new RackRoom(
       scene,
       {
-        backstage: this.#frame,
+        backstage: this.#container,
         pixelRatio: this.#pixelRatio,
         reducedMotion: options.reducedMotion,
         onIntent: options.onIntent,
@@ -138,12 +143,12 @@ class RoomOnPage implements RackScene {
       options.text,
     );
     canvas.style.position = 'absolute';
-    this.#frame.append(canvas);
+    this.#container.append(canvas);
     this.#watchSize();
     this.#watchPointers(canvas);
     this.#watchContext(canvas);
     this.#watchVisibility();
-    this.#watchPixels();
+    this.#watchPixelRatio();
     this.update(options.viewModel);
   }
 
@@ -194,14 +199,14 @@ class RoomOnPage implements RackScene {
   }
 
   portScreenPosition(port: PortId): { x: number; y: number } | null {
-    return this.#onPage(this.#room.portPosition(port));
+    return this.#toPagePosition(this.#room.portPosition(port));
   }
 
   hitScreenPosition(device: DeviceId, action: PlacedHit['action']): { x: number; y: number } | null {
-    return this.#onPage(this.#room.hitPosition(device, action));
+    return this.#toPagePosition(this.#room.hitPosition(device, action));
   }
 
-  #onPage(at: Point | null): { x: number; y: number } | null {
+  #toPagePosition(at: Point | null): { x: number; y: number } | null {
     if (at === null) return null;
     const box = this.#game.canvas.getBoundingClientRect();
     return { x: box.left + at.x / this.#pixelRatio, y: box.top + at.y / this.#pixelRatio };
@@ -214,7 +219,7 @@ class RoomOnPage implements RackScene {
 
   redraw(): void {
     if (this.#frameRequest !== null || this.#contextLost || !this.#room.isReady) return;
-    // The first picture does not wait for the page's next frame, which may be long in coming while all else is new too.
+    // Draw the first frame immediately, because animation frames can be delayed during page load.
     if (this.#frames === 0) {
       this.#draw();
       return;
@@ -228,12 +233,12 @@ class RoomOnPage implements RackScene {
 
   destroy(): void {
     if (this.#frameRequest !== null) cancelAnimationFrame(this.#frameRequest);
-    for (const stop of this.#stops) stop();
+    for (const stop of this.#cleanups) stop();
     this.#room.destroy();
     this.#game.destroy(true, false);
-    // A game that does not loop would never come round to its own end.
+    // Phaser defers destruction until the next step, and its loop is stopped.
     this.#game.step(performance.now(), 0);
-    this.#frame.remove();
+    this.#container.remove();
   }
 
   #draw(): void {
@@ -252,20 +257,22 @@ class RoomOnPage implements RackScene {
     const apply = (): void => {
       const width = Math.max(1, Math.round(parent.clientWidth * this.#pixelRatio));
       const height = Math.max(1, Math.round(parent.clientHeight * this.#pixelRatio));
-      // The observer also reports the size that it begins with.
+      // ResizeObserver also fires for the initial size.
       if (shown === `${width} ${height}`) return;
       shown = `${width} ${height}`;
-      this.#cover(width, height);
+      this.#growCanvas(width, height);
       this.#room.resize({ width, height });
     };
     const observer = new ResizeObserver(apply);
     observer.observe(parent);
-    this.#stops.push(() => observer.disconnect());
+    this.#cleanups.push(() => observer.disconnect());
     apply();
   }
 
-  /** Phaser's canvas only grows: what reaches beyond the frame is cut off, whereas each new size stops the page for long. */
-  #cover(width: number, height: number): void {
+  /**
+   * Grows the canvas but never shrinks it, because resizing blocks the page. The container clips the excess.
+   */
+  #growCanvas(width: number, height: number): void {
     const { canvas, scale } = this.#game;
     if (width > canvas.width || height > canvas.height)
       scale.resize(Math.max(width, canvas.width), Math.max(height, canvas.height));
@@ -289,10 +296,12 @@ class RoomOnPage implements RackScene {
         this.#room.zoomBy(factor, scaled(at), performance.now(), false);
       },
     });
-    this.#stops.push(stop);
+    this.#cleanups.push(stop);
   }
 
-  /** Phaser gives its textures back to a restored context; the room is drawn afresh all the same. */
+  /**
+   * Redraws the room after a lost WebGL context is restored, even though Phaser restores its own textures.
+   */
   #watchContext(canvas: HTMLCanvasElement): void {
     let isAway = false;
     let patience: ReturnType<typeof setTimeout> | undefined;
@@ -308,7 +317,7 @@ class RoomOnPage implements RackScene {
     const restored = (): void => {
       clearTimeout(patience);
       this.#contextLost = false;
-      // Phaser's own listener restores first.
+      // Let Phaser's listener restore its state first.
       patience = setTimeout(() => {
         this.#room.rebuild(this.#viewModel);
         tell(false);
@@ -316,14 +325,14 @@ class RoomOnPage implements RackScene {
     };
     canvas.addEventListener('webglcontextlost', lost);
     canvas.addEventListener('webglcontextrestored', restored);
-    this.#stops.push(() => {
+    this.#cleanups.push(() => {
       clearTimeout(patience);
       canvas.removeEventListener('webglcontextlost', lost);
       canvas.removeEventListener('webglcontextrestored', restored);
     });
   }
 
-  #watchPixels(): void {
+  #watchPixelRatio(): void {
     const gone = new AbortController();
     const watch = (): void => {
       const { signal } = gone;
@@ -334,18 +343,18 @@ class RoomOnPage implements RackScene {
       if (pixelRatio() === this.#pixelRatio) watch();
       else this.#options.onBlurred?.();
     };
-    this.#stops.push(() => gone.abort());
+    this.#cleanups.push(() => gone.abort());
     watch();
   }
 
   #watchVisibility(): void {
     const seen = (): void => this.redraw();
     document.addEventListener('visibilitychange', seen);
-    this.#stops.push(() => document.removeEventListener('visibilitychange', seen));
+    this.#cleanups.push(() => document.removeEventListener('visibilitychange', seen));
   }
 }
 
-/** The print on the machines wants its font; without it the room must not wait for long. */
+/** Loads the fonts for device labels, with a timeout so that a missing font does not block the scene. */
 async function loadFonts(): Promise<void> {
   const wanted = ['500 10px "IBM Plex Mono"', '600 10px "IBM Plex Mono"', '600 13px "IBM Plex Sans"'];
   const loaded = Promise.all(wanted.map((font) => document.fonts.load(font))).then(

@@ -14,15 +14,15 @@ export { openSheets } from './room-sheets.ts';
 
 type Context = CanvasRenderingContext2D;
 
-/** Read once for all rooms, by name. */
+/** Compiled drawings by name, shared by all scenes. */
 const painters = new Map<string, Painter>();
 
-/** Draws a part of the room with its upper left corner here, in mm. */
+/** Draws a room fixture with its top-left corner at (x, y), in mm. */
 export function drawPart(context: Context, name: RoomDrawing, x: number, y: number): void {
   drawAt(context, partPainter(name), x, y);
 }
 
-/** Draws one side of a device with its upper left corner here, in mm. */
+/** Draws one side of a device with its top-left corner at (x, y), in mm. */
 export function drawDevice(
   context: Context,
   device: DrawnDevice,
@@ -33,13 +33,13 @@ export function drawDevice(
   drawAt(context, devicePainter(device, side), x, y);
 }
 
-/** Reads the drawings of these devices early; needs nothing but the drawings, so a page may call it before all else is there. */
+/** Precompiles the drawings for these devices. It can run before the rest of the application has loaded. */
 export function prepareDrawings(devices: readonly DrawnDevice[]): void {
   for (const name of roomDrawings) partPainter(name);
   for (const device of devices) devicePainter(device, 'rear');
 }
 
-/** As vectors each time, which is sharp at every place and zoom; a bitmap would be blurred wherever it does not fall on whole pixels. */
+/** Always draws vectors, because a cached bitmap would blur unless it was aligned to whole pixels. */
 function drawAt(context: Context, paint: Painter, x: number, y: number): void {
   context.translate(x, y);
   paint(context);

@@ -3,10 +3,10 @@ import { softCanvas } from './painted-texture.ts';
 
 type Context = CanvasRenderingContext2D;
 
-/** Paints a drawing with its upper left corner in the origin of the context, whose unit is the drawing's mm. */
+/** Paints a drawing with its top-left corner at the origin. One context unit is one millimeter. */
 export type Painter = (context: Context) => void;
 
-/** Gives what a shape in this box is filled with. */
+/** Creates the fill style for a shape with the given bounding box. */
 type Ink = (boxOfShape: () => Box) => (context: Context) => string | CanvasGradient | CanvasPattern;
 
 interface Box {
@@ -16,15 +16,16 @@ interface Box {
   readonly height: number;
 }
 
-/** What the shapes of a drawing refer to, by id. */
+/** The fills and reusable shapes that a drawing refers to, by ID. */
 interface Shelf {
   readonly inks: Map<string, Ink>;
   readonly stamps: Map<string, readonly Painter[]>;
 }
 
 /**
- * Makes strokes on a canvas of one of our drawings. It knows what `svg.ts` writes and no more. As an SVG image the drawing would
- * be a document of its own to the browser, with styles and layout, which costs several times as much and comes later.
+ * Compiles a drawing into canvas operations. Only the SVG subset that `svg.ts` produces is supported. Loading
+ * an SVG image instead would be asynchronous and several times slower, because the browser treats it as a
+ * separate document with its own styles and layout.
  */
 export function painterOf({ definitions, shapes }: Drawing): Painter {
   const shelf: Shelf = { inks: new Map(), stamps: new Map() };
@@ -64,7 +65,7 @@ function stamped(painters: readonly Painter[], x: number, y: number): Painter {
 
 function paintersOfShape({ name, attributes }: Shape, shelf: Shelf): readonly Painter[] {
   const [fill, stroke] = [textOf(attributes, 'fill', 'none'), textOf(attributes, 'stroke', 'none')];
-  // Marks where something is, and is not seen.
+  // Anchors only mark positions and are invisible.
   if (fill === 'none' && stroke === 'none') return [];
   const box = boxOf(name, attributes);
   const painters: Painter[] = [];
@@ -100,7 +101,7 @@ function inkOf(fill: string, { inks }: Shelf): Ink {
   return (id === undefined ? undefined : inks.get(id)) ?? (() => () => fill);
 }
 
-/** A gradient over the box of whatever it fills. */
+/** Creates a gradient that spans the bounding box of the shape it fills. */
 function gradientOf(name: string, attributes: Attributes, stops: readonly Shape[]): Ink {
   const at = (key: string) => numberOf(attributes, key);
   return (boxOfShape) => {
@@ -128,7 +129,9 @@ function gradientOf(name: string, attributes: Attributes, stops: readonly Shape[
   };
 }
 
-/** A tile that is painted as large as it is seen, and again when that changes. */
+/**
+ * Creates a pattern whose tile is rendered at the current scale and rendered again when the scale changes.
+ */
 function patternOf(attributes: Attributes, painters: readonly Painter[]): Ink {
   const [width, height] = [numberOf(attributes, 'width'), numberOf(attributes, 'height')];
   let made: CanvasPattern | null = null;
@@ -162,7 +165,7 @@ function boxOf(name: string, attributes: Attributes): Box {
   };
 }
 
-/** The box around the corners of a path: our curves do not reach beyond them. */
+/** Returns the bounding box of a path's vertices. The curves in these drawings stay within that box. */
 function boxOfPath(path: string): Box {
   let [x, y] = [0, 0];
   const [xs, ys]: [number[], number[]] = [[], []];

@@ -19,7 +19,7 @@ const PIECES = 26;
 
 type Context = CanvasRenderingContext2D;
 
-/** What the hand shows: rings around ports, the cable in the hand and its loose plug. */
+/** Draws the port highlight rings, and the cable and plug that the user is dragging. */
 export class HandLayer {
   readonly #scene: Scene;
   readonly #rings: GameObjects.Image[] = [];
@@ -35,13 +35,13 @@ export class HandLayer {
     this.#plug = scene.add.image(0, 0, '__WHITE').setDepth(21).setVisible(false);
   }
 
-  /** Begins a new picture of rings. */
+  /** Hides all rings before a new frame is drawn. */
   clearRings(): void {
     this.#used = 0;
     for (const ring of this.#rings) ring.setVisible(false);
   }
 
-  /** A ring around a port, or around something else of that size. */
+  /** Draws a highlight ring around a port or a similar small object. */
   ring(
     port: Pick<PlacedPort, 'cx' | 'cy' | 'width' | 'height'>,
     look: keyof typeof ringColours,
@@ -58,7 +58,7 @@ export class HandLayer {
     image.setAlpha(strong ? 1 : 0.8).setVisible(true);
   }
 
-  /** The cable from its fixed socket to the pointer, both in mm of the room. */
+  /** Draws the dragged cable from its fixed port to the pointer. Both points are in room coordinates. */
   hold(kind: CableKind, from: Point, to: Point, view: Viewport): void {
     const scale = (cableThickness[kind] * 2 * view.zoom) / STRIP;
     this.#rope.setTexture(this.#stripTexture(kind));
@@ -78,13 +78,13 @@ export class HandLayer {
     this.#plug.setTexture(this.#plugTexture(kind)).setPosition(end.x, end.y).setScale(plug).setVisible(true);
   }
 
-  /** Nothing in the hand. */
+  /** Hides the dragged cable and its plug. */
   release(): void {
     this.#rope.setVisible(false);
     this.#plug.setVisible(false);
   }
 
-  // Textures are painted when they are first needed, so that the room stands sooner.
+  // Textures are created on first use to reduce startup time.
 
   #ringTexture(look: keyof typeof ringColours): string {
     return this.#texture(`ring-${look}`, RING, (context) => paintRing(context, ringColours[look]));
@@ -114,7 +114,7 @@ export class HandLayer {
   }
 }
 
-/** Cross-section of a cable with its shadow, to be drawn along the curve. */
+/** Paints the cross-section of a cable and its shadow, which is then stretched along the curve. */
 function paintStrip(context: Context, kind: CableKind): void {
   const { body, gloss, dark } = cableColours[kind];
   const across = context.createLinearGradient(0, 0, 0, STRIP);

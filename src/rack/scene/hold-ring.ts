@@ -1,15 +1,15 @@
 import type { GameObjects, Scene } from 'phaser';
 import { PaintedTexture } from './painted-texture.ts';
 
-/** Width of the picture in pixels. */
+/** Texture width in pixels. */
 const SIZE = 128;
 const RADIUS = 50;
-/** The ring is drawn again when it has grown by one of so many parts. */
+/** The number of progress steps. The ring is repainted only when it reaches a new step. */
 const PARTS = 64;
-/** Least width on the canvas, in CSS pixels: a button far away must not hide it. */
+/** Minimum width in CSS pixels, which keeps the ring visible when the view is zoomed out. */
 const LEAST_WIDTH = 44;
 
-/** The ring around a power button that is held: how much of the time is over. */
+/** The progress ring that is shown while a power button is held. */
 export class HoldRing {
   readonly #scene: Scene;
   readonly #pixelRatio: number;
@@ -23,7 +23,7 @@ export class HoldRing {
     this.#image = scene.add.image(0, 0, '__WHITE').setDepth(30).setVisible(false);
   }
 
-  /** Shows a share from 0 to 1 around a middle in canvas pixels; `width` is that of the button there. */
+  /** Shows `progress` (0 to 1). `at` and `width` are the button's center and width in canvas pixels. */
   show(share: number, at: { readonly x: number; readonly y: number }, width: number): void {
     const part = Math.round(share * PARTS);
     if (part !== this.#shown) {

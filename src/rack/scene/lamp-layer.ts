@@ -6,25 +6,25 @@ import { PaintedTexture } from './painted-texture.ts';
 type LitState = Exclude<LampState, 'off'>;
 
 const STATES: readonly LitState[] = ['good', 'activity', 'warning', 'fault'];
-/** Widths of the lamp pictures in pixels; the next larger one is taken, so that a lamp is sharp at each zoom. */
+/** LED sprite widths in pixels. Each LED uses the next larger size so that it is sharp at any zoom. */
 const SIZES: readonly number[] = [8, 10, 12, 14, 16, 19, 22, 26, 31, 37, 44, 53, 63, 76, 92, 110];
-/** So many of them do for the whole room; the large ones are painted when somebody comes that near. */
+/** The number of sizes that the whole-room view needs. Larger sprites are created when the user zooms in. */
 const SIZES_AFAR = 9;
-/** Width of lamp and glow in radii of the lamp. */
+/** The width of an LED including its glow, as a multiple of its radius. */
 const SPREAD = 6.6;
 const TEXTURE = 'lamps';
 
-/** All lit lamps as one batch from one texture. */
+/** Draws all lit LEDs in one batch from a single texture. */
 export class LampLayer {
   readonly #scene: Scene;
   #sheet: PaintedTexture;
   #sizes: readonly number[] = SIZES.slice(0, SIZES_AFAR);
   readonly #blitter: GameObjects.Blitter;
   readonly #bobs: GameObjects.Bob[] = [];
-  #lamps: readonly Lamp[] = [];
-  /** Radius of the largest lamp, in mm. */
+  #leds: readonly Lamp[] = [];
+  /** Radius of the largest LED, in mm. */
   #largest = 0;
-  #placed = '';
+  #cacheKey = '';
 
   constructor(scene: Scene) {
     this.#scene = scene;
@@ -33,20 +33,20 @@ export class LampLayer {
     this.#blitter.setDepth(10);
   }
 
-  /** Takes the lamps of a new picture. */
+  /** Replaces the list of LEDs to draw. */
   set(lamps: readonly Lamp[]): void {
-    this.#lamps = lamps;
+    this.#leds = lamps;
     this.#largest = Math.max(0, ...lamps.map(({ r }) => r));
-    this.#placed = '';
+    this.#cacheKey = '';
   }
 
-  /** Puts each lamp in its place for this view and this step of the blinking. */
+  /** Updates each LED's position and visibility for the viewport and blink step. */
   place(view: Viewport, canvas: { width: number; height: number }, step: number, still: boolean): void {
     const wish = `${view.zoom}|${view.x}|${view.y}|${still ? '' : step}`;
-    if (wish === this.#placed) return;
-    this.#placed = wish;
-    this.#widen(SPREAD * view.zoom * this.#largest);
-    this.#lamps.forEach((lamp, index) => {
+    if (wish === this.#cacheKey) return;
+    this.#cacheKey = wish;
+    this.#ensureSpriteSize(SPREAD * view.zoom * this.#largest);
+    this.#leds.forEach((lamp, index) => {
       const bob = this.#bobs[index] ?? this.#addBob();
       const wanted = lamp.r * SPREAD * view.zoom;
       const column = this.#sizes.findIndex((size) => size >= wanted);
@@ -60,12 +60,12 @@ export class LampLayer {
       const onCanvas = x > -size && y > -size && x < canvas.width && y < canvas.height;
       bob.setVisible(onCanvas && (still || isLit(lamp, step)));
     });
-    for (let index = this.#lamps.length; index < this.#bobs.length; index += 1)
+    for (let index = this.#leds.length; index < this.#bobs.length; index += 1)
       this.#bobs[index]?.setVisible(false);
   }
 
-  /** Sees to it that there is a picture of that width, as far as there is one at all. */
-  #widen(width: number): void {
+  /** Switches to the full sprite sheet if the initial one has no sprite of the required width. */
+  #ensureSpriteSize(width: number): void {
     if (this.#sizes.length === SIZES.length || width <= (this.#sizes.at(-1) ?? 0)) return;
     const old = this.#sheet;
     this.#sizes = SIZES;
@@ -84,7 +84,7 @@ export class LampLayer {
 
 const frameName = (state: LitState, column: number): string => `${state}${column}`;
 
-/** A row for each state, a column for each size. */
+/** Creates a sprite sheet with one row per state and one column per size. */
 function makeSheet(scene: Scene, sizes: readonly number[]): PaintedTexture {
   const height = Math.max(...sizes) + GAP;
   const places = sizes.map((size, column) => ({
@@ -110,10 +110,10 @@ function makeSheet(scene: Scene, sizes: readonly number[]): PaintedTexture {
   return sheet;
 }
 
-/** Pixels between two pictures, so that none shines into the next. */
+/** Padding between sprites, in pixels, to prevent texture bleeding. */
 const GAP = 2;
 
-/** Glow and core; a fault is a square, so that it is told apart without colour. */
+/** Paints an LED's glow and core. Fault LEDs are square so that they can be recognized without color. */
 function paintLamp(
   context: CanvasRenderingContext2D | null,
   state: LitState,

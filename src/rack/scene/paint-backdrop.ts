@@ -14,7 +14,7 @@ import type { RackText } from './rack-text.ts';
 
 type Context = CanvasRenderingContext2D;
 
-/** A part of the room, in mm. */
+/** A rectangle in room coordinates (mm). */
 interface Area {
   readonly x: number;
   readonly y: number;
@@ -22,7 +22,6 @@ interface Area {
   readonly height: number;
 }
 
-/** What the picture of the empty room is made of. */
 export interface BackdropParts {
   readonly viewModel: RackViewModel;
   readonly layout: RoomLayout;
@@ -30,8 +29,8 @@ export interface BackdropParts {
 }
 
 /**
- * Paints what stays as long as nothing is built or moved: wall, light, racks, and the bare devices. The same parts always
- * give the same pixels, whatever was on the canvas before.
+ * Paints the wall, lights, racks and device chassis, which change only when the layout does. The same input
+ * always produces the same pixels, regardless of the previous canvas content.
  */
 export function paintBackdrop(context: Context, size: Size, parts: BackdropParts, view: Viewport): void {
   const { layout } = parts;
@@ -56,7 +55,7 @@ export function paintBackdrop(context: Context, size: Size, parts: BackdropParts
   paintVignette(context, size);
 }
 
-/** Wall and floor reach as far as the canvas; light falls from the lamps and fades on the way. */
+/** Fills the canvas with the wall and adds the fading light from the ceiling fixtures. */
 function paintWall(context: Context, layout: RoomLayout, shown: Area, floorY: number): void {
   const wall = context.createLinearGradient(0, 0, 0, floorY);
   wall.addColorStop(0, '#1a232b');
@@ -129,7 +128,7 @@ function paintFloor(context: Context, layout: RoomLayout, shown: Area, floorY: n
   context.fillRect(shown.x, floorY - 6.2, shown.width, 1.2);
 }
 
-/** The ladder over the racks that carries cables from one to the other. */
+/** Paints the overhead tray that carries cables between racks. */
 function paintTray(context: Context, layout: RoomLayout): void {
   const first = layout.racks[0];
   const last = layout.racks.at(-1);
@@ -207,7 +206,7 @@ function paintRack(
   paintUnitNumbers(context, rack, zoom);
 }
 
-/** Numbers of the units, on the outer frame where no cable passes. */
+/** Paints the unit numbers on the outer frame, where cables cannot cover them. */
 function paintUnitNumbers(context: Context, rack: PlacedRack, zoom: number): void {
   if (zoom * 9.6 < 5) return;
   context.font = `600 9.6px ${MONO}`;
@@ -230,7 +229,7 @@ function paintDevices(context: Context, { viewModel, layout }: BackdropParts, sh
   }
 }
 
-/** Light from above lies on the upper part of a rack and fades towards the floor. */
+/** Adds overhead lighting to a rack, fading toward the floor. */
 function paintLightOn(context: Context, rack: PlacedRack): void {
   const light = context.createLinearGradient(0, rack.y, 0, rack.y + rack.height);
   light.addColorStop(0, 'rgba(215,235,255,0.14)');
@@ -242,8 +241,8 @@ function paintLightOn(context: Context, rack: PlacedRack): void {
 }
 
 /**
- * The foot of the rack mirrored in the floor, fading out. It is drawn once more, on a small canvas of its own: to read it
- * back from the picture would make the browser finish at once all that was drawn so far.
+ * Paints the rack's fading reflection on the floor. The base is redrawn on a small separate canvas, because
+ * reading it back from the main canvas would force the browser to flush all pending drawing.
  */
 function paintReflection(context: Context, rack: PlacedRack, zoom: number): void {
   const depth = 70;

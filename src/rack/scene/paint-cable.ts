@@ -3,10 +3,10 @@ import { cableColours } from './colours.ts';
 
 type Context = CanvasRenderingContext2D;
 
-/** Where a socket is and how large. */
+/** A port's center and size. */
 type Socket = Pick<PlacedPort, 'cx' | 'cy' | 'width' | 'height'>;
 
-/** Draws a cable as it rests: soft shadow, dark edge, body, gloss line. The context is in mm of the room. */
+/** Paints a connected cable with its shadow and highlight. The context must use room coordinates (mm). */
 export function paintCable(context: Context, route: CableRoute): void {
   const colours = cableColours[route.cableKind];
   const thickness = cableThickness[route.cableKind];
@@ -21,7 +21,7 @@ export function paintCable(context: Context, route: CableRoute): void {
   context.globalAlpha = 1;
 }
 
-/** Draws the plug that sits in a socket; each kind has its own shape. */
+/** Paints a plug in a port. Its shape depends on the cable type. */
 export function paintPlug(context: Context, port: Socket, kind: CableKind): void {
   const colours = cableColours[kind];
   const { cx, cy, width, height } = port;
@@ -33,7 +33,7 @@ export function paintPlug(context: Context, port: Socket, kind: CableKind): void
   else paintBlockPlug(context, port, colours.body, colours.gloss, colours.dark);
 }
 
-/** Clear tip with a latch and a coloured boot. */
+/** Paints an RJ-45 plug with a clear tip, a latch and a colored boot. */
 function paintModularPlug(context: Context, port: Socket, body: string, gloss: string, dark: string): void {
   const { cx, cy, width, height } = port;
   const w = width * 0.62;
@@ -52,7 +52,7 @@ function paintModularPlug(context: Context, port: Socket, body: string, gloss: s
   context.fillRect(cx - w * 0.2, cy + height * 0.1, w * 0.4, height * 0.3);
 }
 
-/** Two ferrules under one clip. */
+/** Paints a duplex fiber plug with two ferrules joined by a clip. */
 function paintFibrePlug(context: Context, port: Socket, body: string, gloss: string, dark: string): void {
   const { cx, cy, width, height } = port;
   for (const part of [-0.2, 0.2]) {
@@ -69,7 +69,7 @@ function paintFibrePlug(context: Context, port: Socket, body: string, gloss: str
   roundRect(context, cx - width * 0.3, cy - height * 0.06, width * 0.6, height * 0.2, 0.8);
 }
 
-/** A moulded block for power and SCSI, with grip ribs. */
+/** Paints a molded power or SCSI plug with grip ribs. */
 function paintBlockPlug(context: Context, port: Socket, body: string, gloss: string, dark: string): void {
   const { cx, cy, width, height } = port;
   const w = width * 0.74;

@@ -4,13 +4,15 @@ import type { RackText } from './rack-text.ts';
 
 type Context = CanvasRenderingContext2D;
 
-/** Letters smaller than this many pixels are left out instead of smeared. */
+/** Text smaller than this would be illegible, so it is not drawn. */
 const LEAST_LETTER_PX = 5;
-/** A name smaller than this takes the place of the status word too; the lamp beside it still tells the status. */
+/** A name smaller than this is enlarged to replace the status text. The LED still shows the status. */
 const LEAST_NAME_PX = 8.5;
 const LARGEST_NAME = 20;
 
-/** Darkens a device without power and covers the sockets that it lacks. The context is in mm of the room. */
+/**
+ * Dims an unpowered device and covers any ports that it lacks. The context must use room coordinates (mm).
+ */
 export function paintDeviceState(context: Context, device: DeviceView, box: Box, side: RackSide): void {
   if (!device.powered) {
     context.fillStyle = 'rgba(4,7,10,0.42)';
@@ -20,7 +22,7 @@ export function paintDeviceState(context: Context, device: DeviceView, box: Box,
   else if (device.systemDisk === 'dead') paintDeadDisk(context, device, box);
 }
 
-/** A frame around the bay of a dead disk: its lamp is dark while the server has no power. */
+/** Outlines the bay of a failed disk, because its LED is off while the server has no power. */
 function paintDeadDisk(context: Context, device: DeviceView, box: Box): void {
   const bay = artSideOf(device, 'front').hits['systemDisk'];
   if (bay === undefined) return;
@@ -29,7 +31,9 @@ function paintDeadDisk(context: Context, device: DeviceView, box: Box): void {
   context.strokeRect(box.x + bay.x, box.y + bay.y, bay.width, bay.height);
 }
 
-/** Sockets that the drawing has but the device lacks get a cover; ports without a drawn socket get a plain one. */
+/**
+ * Covers drawn ports that the device lacks, and adds a generic socket for each port that the drawing lacks.
+ */
 function paintSockets(context: Context, device: DeviceView, box: Box): void {
   const drawn = artSideOf(device, 'rear').ports;
   const present = new Set(device.ports.map((port) => port.key));
@@ -55,7 +59,10 @@ function paintSockets(context: Context, device: DeviceView, box: Box): void {
   }
 }
 
-/** Prints what is written on a device; `zoom` is pixels a mm. Comes after the cables, whose shadows would dim it. */
+/**
+ * Paints a device's labels. `zoom` is in pixels per mm. Call it after painting the cables, whose shadows
+ * would otherwise dim the text.
+ */
 export function paintPrint(
   context: Context,
   device: DeviceView,
@@ -84,7 +91,7 @@ export function paintPrint(
   });
 }
 
-/** Name, status word and screen key. When the name would be too small to read, it takes the place of the word as well. */
+/** Paints the name, status text and screen button. A name too small to read also uses the status line. */
 function paintPlate(
   context: Context,
   device: DeviceView,
@@ -112,7 +119,7 @@ function paintPlate(
   if (screen !== undefined && device.hasConsole) paintScreenKey(context, at(box, screen), zoom, text);
 }
 
-/** The key that opens the screen of a server: a little monitor, and the word where there is room. */
+/** Paints the button that opens the server screen. It has a monitor icon, and a label if there is space. */
 function paintScreenKey(context: Context, box: Box, zoom: number, text: RackText): void {
   context.fillStyle = '#15384f';
   context.strokeStyle = '#6db9e8';
@@ -161,12 +168,12 @@ function at(box: Box, place: Box): Box {
   return { x: box.x + place.x, y: box.y + place.y, width: place.width, height: place.height };
 }
 
-/** Size of letters with which a word fills its place. A letter of Plex Mono is 0.6 em wide. */
+/** Returns the largest font size at which the text fits. IBM Plex Mono characters are 0.6 em wide. */
 function sizeIn(word: string, place: Box, largest: number): number {
   return Math.min(largest, place.height * 0.82, place.width / (Math.max(1, word.length) * 0.602));
 }
 
-/** Prints a word as large as its place allows. */
+/** Draws text at the largest size that fits the area. */
 function printIn(
   context: Context,
   word: string,

@@ -5,13 +5,12 @@ import { paintDeviceState, paintPrint } from './paint-device.ts';
 
 type Context = CanvasRenderingContext2D;
 
-/** What a picture of the room is made of. */
 export interface RoomPicture extends BackdropParts {
-  /** The device with a frame around it. */
+  /** The device to outline, if any. */
   readonly focused: DeviceId | null;
 }
 
-/** Paints everything that rests, to lie over the backdrop: what the devices say, then cables and the frame of the one in focus. */
+/** Paints the static content above the backdrop: device states, cables, labels and the focus outline. */
 export function paintRoom(context: Context, size: Size, picture: RoomPicture, view: Viewport): void {
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.clearRect(0, 0, size.width, size.height);

@@ -1,14 +1,15 @@
 import type { Scene, Textures } from 'phaser';
 
-/** A canvas with its pencil; null where the browser has no 2D canvas. */
+/** A canvas and its 2D context. The context is null if the browser does not provide one. */
 export interface SoftCanvas {
   readonly canvas: HTMLCanvasElement;
   readonly context: CanvasRenderingContext2D | null;
 }
 
 /**
- * A canvas that the processor paints. One that the graphics card paints would have to be read back before WebGL gets it,
- * which takes seconds where WebGL runs in software, and its edges change when the browser drops the card half-way.
+ * Creates a canvas that is rendered on the CPU. A GPU-backed canvas must be read back before it is uploaded,
+ * which takes seconds with software WebGL. Its antialiasing also changes if the browser switches it to the
+ * CPU.
  */
 export function softCanvas(width: number, height: number): SoftCanvas {
   const canvas = document.createElement('canvas');
@@ -17,14 +18,14 @@ export function softCanvas(width: number, height: number): SoftCanvas {
   return { canvas, context: canvas.getContext('2d', { willReadFrequently: true }) };
 }
 
-/** A texture whose picture is a canvas of ours. Phaser's own canvas texture would keep a second copy of all pixels. */
+/** A texture backed directly by a canvas. Phaser's CanvasTexture would keep a second copy of the pixels. */
 export class PaintedTexture {
   readonly key: string;
   readonly canvas: HTMLCanvasElement;
   readonly context: CanvasRenderingContext2D | null;
   readonly #texture: Textures.Texture | null;
 
-  /** `paint` draws the first picture before it goes to WebGL. */
+  /** `paint` draws the initial content before it is uploaded to WebGL. */
   constructor(
     scene: Scene,
     key: string,
@@ -41,12 +42,12 @@ export class PaintedTexture {
     this.addFrame('__BASE', 0, 0, soft.canvas.width, soft.canvas.height);
   }
 
-  /** A part of the picture that can be drawn alone. */
+  /** Defines a named region of the texture that can be drawn separately. */
   addFrame(name: string, x: number, y: number, width: number, height: number): void {
     this.#texture?.add(name, 0, x, y, width, height);
   }
 
-  /** Hands the changed picture to WebGL. */
+  /** Uploads the modified canvas to WebGL. */
   refresh(): void {
     this.#texture?.source[0]?.update();
   }

@@ -1,8 +1,8 @@
 import type { Point } from '#rack/model';
 
-/** What the room does with pointers; points are in CSS pixels of the canvas. */
+/** Pointer event handlers. Points are in CSS pixels relative to the canvas. */
 export interface PointerSink {
-  /** `coarse`: a finger rather than a mouse. */
+  /** `coarse` is true for touch input. */
   down(at: Point, coarse: boolean): void;
   move(at: Point): void;
   up(at: Point): void;
@@ -14,8 +14,8 @@ export interface PointerSink {
 }
 
 /**
- * One way in for mouse, pen and fingers. One pointer wires and pans, two fingers pinch, the wheel zooms, Escape cancels.
- * Returns the way to stop listening.
+ * Handles mouse, pen and touch input. A single pointer connects cables and pans, a pinch or the wheel zooms,
+ * and Escape cancels. Returns a function that removes the listeners.
  */
 export function listenToPointers(canvas: HTMLCanvasElement, sink: PointerSink): () => void {
   const fingers = new Map<number, Point>();

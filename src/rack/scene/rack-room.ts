@@ -24,29 +24,28 @@ import { RoomCamera } from './room-camera.ts';
 import { type HandHost, hitOnCanvas, portOnCanvas, RoomHand } from './room-hand.ts';
 import { RoomPictures } from './room-pictures.ts';
 
-/** What the room needs from the outside. */
+/** The services that the renderer requires from its host. */
 export interface RoomHost extends Omit<HandHost, 'text'> {
-  /** Where the pictures of what rests go, behind Phaser's canvas. */
+  /** The container for the static layers behind the Phaser canvas. */
   readonly backstage: HTMLElement;
-  /** Asks for one frame. */
   readonly requestFrame: () => void;
   readonly setCursor: (cursor: string) => void;
 }
 
 const emptyRoom: RackViewModel = { racks: [], devices: [], cables: [] };
 
-/** The room on one canvas: keeps pictures, lamps and hand in step with the newest view model and draws only on demand. */
+/** Keeps the static layers, LEDs and pointer feedback in sync with the view model. Renders only on demand. */
 export class RackRoom {
   readonly #host: RoomHost;
   readonly #camera: RoomCamera;
-  readonly #pictures: RoomPictures;
-  readonly #lampLayer: LampLayer;
-  readonly #hand: RoomHand;
+  readonly #staticLayers: RoomPictures;
+  readonly #ledLayer: LampLayer;
+  readonly #pointer: RoomHand;
   #text: RackText;
   #viewModel = emptyRoom;
   #side: RackSide = 'rear';
   #layout: RoomLayout = layoutRoom(emptyRoom, 'rear');
-  #lamps: readonly Lamp[] = [];
+  #leds: readonly Lamp[] = [];
   #focused: DeviceId | null = null;
   #lifted: string | null = null;
   #blinkStep = 0;
@@ -60,12 +59,12 @@ export class RackRoom {
     this.#host = host;
     this.#text = text;
     this.#camera = new RoomCamera(host.pixelRatio, host.reducedMotion);
-    this.#pictures = new RoomPictures(host.backstage, host.pixelRatio);
-    this.#lampLayer = new LampLayer(scene);
-    this.#hand = new RoomHand(scene, { ...host, text: () => this.#text });
+    this.#staticLayers = new RoomPictures(host.backstage, host.pixelRatio);
+    this.#ledLayer = new LampLayer(scene);
+    this.#pointer = new RoomHand(scene, { ...host, text: () => this.#text });
   }
 
-  /** Whether there is something to draw: before that a frame would be an empty one. */
+  /** Whether the room has been laid out. Until then, a frame would be empty. */
   get isReady(): boolean {
     return this.#ready;
   }
@@ -74,14 +73,14 @@ export class RackRoom {
     return this.#side;
   }
 
-  /** Takes a new view model and redraws what differs from the one before. */
+  /** Applies a new view model and redraws the layers that changed. */
   update(viewModel: RackViewModel): void {
     const changes = changesBetween(this.#viewModel, viewModel);
     this.#viewModel = viewModel;
     this.#apply(changes);
   }
 
-  /** Draws everything afresh: after a jump in time, a change of language, a lost context. */
+  /** Redraws everything, for example after a time jump, a language change or a lost WebGL context. */
   rebuild(viewModel: RackViewModel): void {
     this.#viewModel = viewModel;
     this.#apply({ resting: true, lamps: true, places: true });
@@ -95,80 +94,80 @@ export class RackRoom {
   setView(side: RackSide): void {
     if (side === this.#side) return;
     this.#side = side;
-    this.#hand.cancel();
+    this.#pointer.cancel();
     this.rebuild(this.#viewModel);
   }
 
   setCable(cable: ShelfCable): void {
-    this.#hand.takeFromShelf(cable);
-    this.#wake();
+    this.#pointer.takeFromShelf(cable);
+    this.#requestFrame();
   }
 
-  /** Puts a frame around a device and rides there. */
+  /** Outlines a device and moves the camera to it. */
   focusDevice(device: DeviceId | null, now: number): void {
     this.#focused = device;
     const box = device === null ? undefined : this.#layout.devices.get(device);
     if (box !== undefined) this.#camera.lookAt(around(box), now);
-    this.#pictures.invalidate();
-    this.#wake();
+    this.#staticLayers.invalidate();
+    this.#requestFrame();
   }
 
   fit(now: number): void {
     this.#camera.fit(now);
-    this.#wake();
+    this.#requestFrame();
   }
 
   zoomBy(factor: number, at: Point | null, now: number, smooth: boolean): void {
     const { width, height } = this.#camera.canvas;
     this.#camera.zoom(factor, at ?? { x: width / 2, y: height / 2 }, now, smooth);
-    this.#wake();
+    this.#requestFrame();
   }
 
   pan(dx: number, dy: number, now: number): void {
     this.#camera.pan(dx, dy, now);
-    this.#wake();
+    this.#requestFrame();
   }
 
   zoomToPort(port: PortId, now: number): void {
     const placed = this.#layout.ports.get(port);
     if (placed === undefined) return;
     this.#camera.lookAt({ x: placed.cx - 90, y: placed.cy - 60, width: 180, height: 120 }, now);
-    this.#wake();
+    this.#requestFrame();
   }
 
   resize(canvas: Size): void {
     this.#camera.resize(this.#layout, canvas);
-    this.#pictures.resize(canvas);
-    this.#wake();
+    this.#staticLayers.resize(canvas);
+    this.#requestFrame();
   }
 
   down(at: Point, coarse: boolean, now: number): void {
-    this.#hand.down(at, this.#camera.view, coarse, now);
-    this.#wake();
+    this.#pointer.down(at, this.#camera.view, coarse, now);
+    this.#requestFrame();
   }
 
   move(at: Point, now: number): void {
-    const shift = this.#hand.move(at, this.#camera.view);
+    const shift = this.#pointer.move(at, this.#camera.view);
     if (shift.x !== 0 || shift.y !== 0) this.#camera.pan(shift.x, shift.y, now);
-    this.#wake();
+    this.#requestFrame();
   }
 
   up(at: Point): void {
-    this.#hand.up(at, this.#camera.view);
-    this.#wake();
+    this.#pointer.up(at, this.#camera.view);
+    this.#requestFrame();
   }
 
   cancel(): void {
-    this.#hand.cancel();
-    this.#wake();
+    this.#pointer.cancel();
+    this.#requestFrame();
   }
 
   leave(): void {
-    this.#hand.leave();
-    this.#wake();
+    this.#pointer.leave();
+    this.#requestFrame();
   }
 
-  /** Double click: a closer look at a device, or back to the whole room. */
+  /** Handles a double-click by zooming in on a device or back out to the whole room. */
   lookCloser(at: Point, now: number): void {
     const { view } = this.#camera;
     const x = (at.x - view.x) / view.zoom;
@@ -178,40 +177,40 @@ export class RackRoom {
     );
     if (found === undefined || this.#camera.isAt(around(found[1]))) this.fit(now);
     else this.#camera.lookAt(around(found[1]), now);
-    this.#wake();
+    this.#requestFrame();
   }
 
-  /** Middle of a port in canvas pixels. */
+  /** Returns the center of a port in canvas pixels. */
   portPosition(port: PortId): Point | null {
     return portOnCanvas(this.#layout, port, this.#camera.view);
   }
 
-  /** Middle of something to press on a device, in canvas pixels. */
+  /** Returns the center of a device's clickable area in canvas pixels. */
   hitPosition(device: DeviceId, action: PlacedHit['action']): Point | null {
     return hitOnCanvas(this.#layout, device, action, this.#camera.view);
   }
 
-  /** Brings everything up to date for one frame. Returns whether another frame must follow at once. */
+  /** Updates all layers for one frame. Returns whether another frame is needed immediately. */
   frame(now: number): boolean {
     const riding = this.#camera.advance(now);
     const { view, canvas } = this.#camera;
-    const lifted = this.#hand.liftedCable();
+    const lifted = this.#pointer.liftedCable();
     if (lifted !== this.#lifted) {
       this.#lifted = lifted;
-      this.#pictures.invalidate();
+      this.#staticLayers.invalidate();
     }
     const settlesIn = this.#camera.settlesIn(now);
-    this.#pictures.show(view, this.#picture(), settlesIn === 0);
-    this.#lampLayer.place(view, canvas, this.#blinkStep, this.#host.reducedMotion());
-    this.#hand.place(view, canvas, now);
-    this.#host.setCursor(this.#hand.cursor());
+    this.#staticLayers.show(view, this.#paintInput(), settlesIn === 0);
+    this.#ledLayer.place(view, canvas, this.#blinkStep, this.#host.reducedMotion());
+    this.#pointer.place(view, canvas, now);
+    this.#host.setCursor(this.#pointer.cursor());
     if (!riding && settlesIn > 0) this.#settleAfter(settlesIn);
     this.#busy = riding || settlesIn > 0;
     if (!this.#busy) for (const waiter of this.#idleWaiters.splice(0)) waiter();
-    return riding || this.#hand.holdsPower();
+    return riding || this.#pointer.holdsPower();
   }
 
-  /** Resolves when the room is drawn as sharply as it gets. */
+  /** Resolves when the camera has stopped and the room is rendered at full resolution. */
   async whenStill(): Promise<void> {
     if (this.#ready && !this.#busy) return;
     this.#host.requestFrame();
@@ -221,10 +220,10 @@ export class RackRoom {
   destroy(): void {
     if (this.#blinkTimer !== null) clearInterval(this.#blinkTimer);
     if (this.#settleTimer !== null) clearTimeout(this.#settleTimer);
-    this.#hand.stop();
+    this.#pointer.stop();
   }
 
-  #picture(): RoomPicture {
+  #paintInput(): RoomPicture {
     const lifted = this.#lifted;
     const viewModel =
       lifted === null
@@ -242,17 +241,18 @@ export class RackRoom {
       }
       this.#ready = true;
     }
-    if (changes.places || changes.resting || changes.lamps) this.#hand.update(this.#viewModel, this.#layout);
-    if (changes.places || changes.resting) this.#pictures.invalidate();
-    if (changes.places || changes.lamps) this.#relight();
-    // Time that passes without a change of the room is no reason to draw.
-    if (changes.places || changes.resting || changes.lamps) this.#wake();
+    if (changes.places || changes.resting || changes.lamps)
+      this.#pointer.update(this.#viewModel, this.#layout);
+    if (changes.places || changes.resting) this.#staticLayers.invalidate();
+    if (changes.places || changes.lamps) this.#updateLeds();
+    // Skip the frame if time advanced but nothing visible changed.
+    if (changes.places || changes.resting || changes.lamps) this.#requestFrame();
   }
 
-  #relight(): void {
-    this.#lamps = lampsOf(this.#viewModel, this.#layout);
-    this.#lampLayer.set(this.#lamps);
-    const wanted = blinks(this.#lamps) && !this.#host.reducedMotion();
+  #updateLeds(): void {
+    this.#leds = lampsOf(this.#viewModel, this.#layout);
+    this.#ledLayer.set(this.#leds);
+    const wanted = blinks(this.#leds) && !this.#host.reducedMotion();
     if (wanted && this.#blinkTimer === null) {
       this.#blinkTimer = setInterval(() => {
         this.#blinkStep += 1;
@@ -270,13 +270,13 @@ export class RackRoom {
     this.#settleTimer = setTimeout(() => this.#host.requestFrame(), ms + 1);
   }
 
-  #wake(): void {
+  #requestFrame(): void {
     this.#busy = true;
     this.#host.requestFrame();
   }
 }
 
-/** A device with so much around it that one sees where its cables go. */
+/** Expands a device's bounds enough to show where its cables lead. */
 function around(box: Box): Box {
   return { x: box.x - 44, y: box.y - 60, width: box.width + 88, height: box.height + 140 };
 }

@@ -1,6 +1,6 @@
 import type { CableKind, DeviceStatus, PortLink } from '#rack/model';
 
-/** Keys of the words that the canvas draws; they are in the `rack` texts of each language. */
+/** Keys in the `rack` translation namespace for text that is drawn on the canvas. */
 export type RackTextKey =
   | `status.${DeviceStatus}`
   | `side.${'front' | 'rear'}`
@@ -22,5 +22,5 @@ export type RackTextKey =
   | 'tip.holding'
   | 'tip.drop';
 
-/** Words in the trainee's language; the app hands in the translator so that a change of language redraws the room. */
+/** Translates canvas text. The application supplies it so that a language change can redraw the room. */
 export type RackText = (key: RackTextKey, values?: Readonly<Record<string, string | number>>) => string;

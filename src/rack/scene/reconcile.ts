@@ -1,16 +1,16 @@
 import type { DeviceView, RackViewModel } from '#rack/model';
 
-/** What has to be drawn again. */
+/** Flags for the parts of the scene that must be redrawn. */
 export interface Changes {
-  /** Devices or racks stand elsewhere, or there are others. */
+  /** Devices or racks were added, removed or moved. */
   readonly places: boolean;
-  /** Something that rests looks different: a cable, a word, a dark device. */
+  /** Static content changed, such as a cable, a label or a device's power state. */
   readonly resting: boolean;
-  /** A lamp looks different. */
+  /** An LED changed state. */
   readonly lamps: boolean;
 }
 
-/** Compares two view models device by device; unchanged devices keep their identity and cost one comparison. */
+/** Compares two view models device by device. Identical device objects are skipped. */
 export function changesBetween(before: RackViewModel, after: RackViewModel): Changes {
   if (before === after) return { places: false, resting: false, lamps: false };
   const places = JSON.stringify(placesOf(before)) !== JSON.stringify(placesOf(after));

@@ -12,24 +12,24 @@ import {
 } from '#rack/model';
 
 const GLIDE_MS = 420;
-/** The view counts as still when nothing moved it for this long. */
+/** The view is considered settled after this long without movement. */
 const SETTLE_MS = 130;
 
-/** Where the trainee looks: pan, zoom and smooth rides between views. All points are canvas pixels. */
+/** Handles panning, zooming and animated transitions. All points are in canvas pixels. */
 export class RoomCamera {
   readonly #maxZoom: number;
-  readonly #still: () => boolean;
+  readonly #reducedMotion: () => boolean;
   #room: Size = { width: 1, height: 1 };
   #canvas: Size = { width: 1, height: 1 };
   #view: Viewport = { zoom: 1, x: 0, y: 0 };
-  #glide: { from: Viewport; to: Viewport; startedAt: number } | null = null;
+  #transition: { from: Viewport; to: Viewport; startedAt: number } | null = null;
   #movedAt = Number.NEGATIVE_INFINITY;
   #followsFit = true;
 
-  /** `still`: whether rides jump, for people who want no motion. */
+  /** Transitions are instantaneous while `reducedMotion` returns true. */
   constructor(pixelRatio: number, still: () => boolean) {
     this.#maxZoom = MAX_ZOOM * pixelRatio;
-    this.#still = still;
+    this.#reducedMotion = still;
   }
 
   get view(): Viewport {
@@ -40,68 +40,69 @@ export class RoomCamera {
     return this.#canvas;
   }
 
-  /** A room or canvas of another size; a view of the whole room stays one, any other keeps its middle. */
+  /**
+   * Adapts to a new room or canvas size. A whole-room view is refitted, and any other view keeps its center.
+   */
   resize(room: Size, canvas: Size): void {
     const first = this.#canvas.width <= 1;
     const dx = (canvas.width - this.#canvas.width) / 2;
     const dy = (canvas.height - this.#canvas.height) / 2;
     this.#room = room;
     this.#canvas = canvas;
-    this.#glide = null;
+    this.#transition = null;
     if (first || this.#followsFit) this.#view = this.#home();
     else this.#view = this.#clamp({ ...this.#view, x: this.#view.x + dx, y: this.#view.y + dy });
   }
 
-  /** The whole room, or one rack on a narrow screen; a second call there shows the whole room. */
+  /** Zooms out to show the whole room. */
   fit(now: number): void {
     this.#followsFit = true;
-    this.#rideTo(fitRoom(this.#room, this.#canvas), now);
+    this.#animateTo(fitRoom(this.#room, this.#canvas), now);
   }
 
-  /** Rides to a box of the room. */
+  /** Moves the camera to show an area of the room. */
   lookAt(box: Box, now: number, maxZoom = this.#maxZoom): void {
     this.#followsFit = false;
-    this.#rideTo(fitBox(box, this.#room, this.#canvas, Math.min(maxZoom, this.#maxZoom)), now);
+    this.#animateTo(fitBox(box, this.#room, this.#canvas, Math.min(maxZoom, this.#maxZoom)), now);
   }
 
-  /** Whether the view rests where a ride to this box leads. */
+  /** Whether the camera is already where `lookAt(box)` would move it. */
   isAt(box: Box): boolean {
     const { zoom, x, y } = fitBox(box, this.#room, this.#canvas, this.#maxZoom);
     return this.#view.zoom === zoom && this.#view.x === x && this.#view.y === y;
   }
 
-  /** Zooms about a point at once; `smooth` rides there. */
+  /** Zooms around a point. The change is animated if `smooth` is true. */
   zoom(factor: number, at: Point, now: number, smooth: boolean): void {
     this.#followsFit = false;
-    const from = smooth && this.#glide !== null ? this.#glide.to : this.#view;
+    const from = smooth && this.#transition !== null ? this.#transition.to : this.#view;
     const to = zoomAbout(from, factor, at, this.#room, this.#canvas, this.#maxZoom);
-    if (smooth) this.#rideTo(to, now);
+    if (smooth) this.#animateTo(to, now);
     else this.#jump(to, now);
   }
 
-  /** Moves the room under the pointer. */
   pan(dx: number, dy: number, now: number): void {
     this.#followsFit = false;
     this.#jump(this.#clamp({ ...this.#view, x: this.#view.x + dx, y: this.#view.y + dy }), now);
   }
 
-  /** Advances a ride; returns whether it goes on. */
+  /** Advances the current transition and returns whether it is still in progress. */
   advance(now: number): boolean {
-    const glide = this.#glide;
+    const glide = this.#transition;
     if (glide === null) return false;
     const t = Math.min(1, Math.max(0, (now - glide.startedAt) / GLIDE_MS));
     this.#view = t >= 1 ? glide.to : between(glide.from, glide.to, t);
     this.#movedAt = now;
     if (t >= 1) {
-      this.#glide = null;
+      this.#transition = null;
       this.#movedAt = now - SETTLE_MS;
     }
     return t < 1;
   }
 
-  /** Milliseconds until the view counts as still; 0 when it does. */
+  /** Returns the time in milliseconds until the view is settled, or 0 if it already is. */
   settlesIn(now: number): number {
-    if (this.#glide !== null) return SETTLE_MS;
+    if (this.#transition !== null) return SETTLE_MS;
     return Math.max(0, SETTLE_MS - (now - this.#movedAt));
   }
 
@@ -114,17 +115,17 @@ export class RoomCamera {
   }
 
   #jump(to: Viewport, now: number): void {
-    this.#glide = null;
+    this.#transition = null;
     this.#view = to;
     this.#movedAt = now;
   }
 
-  #rideTo(to: Viewport, now: number): void {
-    if (this.#still()) {
+  #animateTo(to: Viewport, now: number): void {
+    if (this.#reducedMotion()) {
       this.#jump(to, now - SETTLE_MS);
       return;
     }
-    this.#glide = { from: this.#view, to, startedAt: now };
+    this.#transition = { from: this.#view, to, startedAt: now };
     this.#movedAt = now;
   }
 }

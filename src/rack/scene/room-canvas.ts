@@ -1,4 +1,4 @@
-/** A canvas that is in no page yet, and its context. */
+/** A detached canvas and its WebGL context. */
 export interface RoomCanvas {
   readonly canvas: HTMLCanvasElement;
   readonly context: WebGLRenderingContext;
@@ -6,29 +6,34 @@ export interface RoomCanvas {
 
 declare global {
   interface Window {
-    /** What the page's first line has opened for the first room; `scripts/vite/early-room.ts` puts it there. */
+    /** The canvas that the preload script creates for the first scene. See `scripts/vite/early-room.ts`. */
     clusterRoomCanvas?: RoomCanvas | null;
   }
 }
 
-/** The canvas that was opened early, or a new one; null when WebGL is missing. */
+/** Returns the preloaded canvas or creates a new one. Returns null if WebGL is unavailable. */
 export function takeCanvas(): RoomCanvas | null {
   const early = window.clusterRoomCanvas;
   delete window.clusterRoomCanvas;
   return early ?? openCanvas(pixelRatio());
 }
 
-/** Pixels of the canvas for one of the page. Like `openCanvas` it also runs in the page's first line, as text. */
+/**
+ * Returns canvas pixels per CSS pixel. It is serialized into the preload script, so keep it self-contained.
+ */
 export function pixelRatio(): number {
   return Math.min(2, Math.max(1, window.devicePixelRatio || 1));
 }
 
-/** Opens a canvas of the window's size, larger than which no room is. It uses nothing of this file. */
+/**
+ * Creates a canvas as large as the window, which is the maximum size of a scene. This function is serialized
+ * into the preload script, so it cannot refer to anything else in this module.
+ */
 export function openCanvas(ratio: number): RoomCanvas | null {
   const canvas = document.createElement('canvas');
   canvas.width = Math.round(window.innerWidth * ratio);
   canvas.height = Math.round(window.innerHeight * ratio);
-  // Everything is a picture with soft edges, one over the other: nothing is hidden, masked or cut.
+  // The scene only blends soft-edged sprites, so it needs no antialiasing, depth buffer or stencil buffer.
   const context = canvas.getContext('webgl', { alpha: true, antialias: false, depth: false, stencil: false });
   return context === null ? null : { canvas, context };
 }

@@ -28,7 +28,7 @@ import type { RackText } from './rack-text.ts';
 import { TipLayer, type TipLine } from './tip-layer.ts';
 import { dropTip, holdTip, tipFor } from './tips.ts';
 
-/** What the hand asks of the outside. */
+/** The services that the pointer controller requires from its host. */
 export interface HandHost {
   readonly text: () => RackText;
   readonly onIntent: (intent: RackIntent) => void;
@@ -44,12 +44,12 @@ export interface HandHost {
 
 const nowhere: RoomHit = { kind: 'background' };
 
-/** The trainee's hand in the room: what it points at, what it holds, where that may go. */
+/** Tracks the hovered object, the cable being dragged and the ports that can accept it. */
 export class RoomHand {
   readonly #host: HandHost;
   readonly #gesture: Gesture;
   readonly #layer: HandLayer;
-  readonly #tips: TipLayer;
+  readonly #tooltips: TipLayer;
   readonly #holdRing: HoldRing;
   #viewModel: RackViewModel = { racks: [], devices: [], cables: [] };
   #layout: RoomLayout | null = null;
@@ -63,27 +63,30 @@ export class RoomHand {
   constructor(scene: Scene, host: HandHost) {
     this.#host = host;
     this.#layer = new HandLayer(scene);
-    this.#tips = new TipLayer(scene, host.pixelRatio);
+    this.#tooltips = new TipLayer(scene, host.pixelRatio);
     this.#holdRing = new HoldRing(scene, host.pixelRatio);
-    this.#gesture = createGesture('auto', (output) => this.#hear(output));
+    this.#gesture = createGesture('auto', (output) => this.#handleOutput(output));
   }
 
-  /** The cable whose plug is lifted: it is drawn by the hand instead of at rest. */
+  /**
+   * Returns the ID of the cable whose plug is being moved. It is drawn in the drag layer instead of the
+   * static layer.
+   */
   liftedCable(): string | null {
     return this.#gesture.holding() ? (this.#gesture.context().lifted?.cable ?? null) : null;
   }
 
-  /** Whether a cable is in the hand. */
+  /** Whether the user is holding a cable. */
   holding(): boolean {
     return this.#gesture.holding();
   }
 
-  /** Whether a power button is held down, so that its ring grows. */
+  /** Whether a power button is held down, which animates its progress ring. */
   holdsPower(): boolean {
     return this.#gesture.onPower();
   }
 
-  /** Takes a new picture; a hand that holds something that is gone lets go. */
+  /** Applies a new view model. Cancels the gesture if its port or cable no longer exists. */
   update(viewModel: RackViewModel, layout: RoomLayout): void {
     this.#viewModel = viewModel;
     this.#layout = layout;
@@ -108,7 +111,7 @@ export class RoomHand {
     this.#gesture.send({ type: 'DOWN', hit, at: this.#css(at), plugged: this.#pluggedAt(hit) });
   }
 
-  /** Returns how far the room should move with the pointer. */
+  /** Returns the distance by which the view should pan. */
   move(at: Point, view: Viewport): Point {
     const before = this.#pointer ?? at;
     const hit = this.#hitAt(at, view);
@@ -143,23 +146,23 @@ export class RoomHand {
     if (!this.#gesture.holding()) this.#pointer = null;
   }
 
-  /** The shape of the mouse pointer here. */
+  /** Returns the CSS cursor for the current state. */
   cursor(): string {
     if (this.#gesture.panning()) return 'grabbing';
     if (this.#gesture.holding()) return 'crosshair';
     return this.#hover.kind === 'background' || this.#hover.kind === 'device' ? 'default' : 'pointer';
   }
 
-  /** Draws rings, cable and tooltip for this view. */
+  /** Draws the highlight rings, dragged cable and tooltip for this viewport. */
   place(view: Viewport, canvas: { width: number; height: number }, now: number): void {
     this.#layer.clearRings();
     this.#holdRing.hide();
     if (this.#layout === null) return;
-    if (this.#gesture.onPower()) this.#placeHold(view, canvas, now);
-    else if (this.#gesture.holding()) this.#placeHeld(view, canvas);
+    if (this.#gesture.onPower()) this.#renderPowerHold(view, canvas, now);
+    else if (this.#gesture.holding()) this.#renderDrag(view, canvas);
     else {
       this.#layer.release();
-      this.#placeHover(view, canvas);
+      this.#renderHover(view, canvas);
     }
   }
 
@@ -167,8 +170,8 @@ export class RoomHand {
     this.#gesture.stop();
   }
 
-  #placeHover(view: Viewport, canvas: { width: number; height: number }): void {
-    // The room may have moved under a pointer that stood still.
+  #renderHover(view: Viewport, canvas: { width: number; height: number }): void {
+    // The view may have moved while the pointer was stationary.
     if (this.#hover.kind !== 'background' && this.#pointer !== null)
       this.#hover = this.#hitAt(this.#pointer, view);
     const hover = this.#hover;
@@ -178,10 +181,10 @@ export class RoomHand {
       const bay = hitOf(this.#layout, hover.device, 'systemDisk');
       if (bay !== undefined) this.#layer.ring({ ...bay, ...middleOf(bay) }, 'hover', view, false);
     }
-    this.#tip(tipFor(this.#hover, this.#viewModel, this.#host.text()), canvas);
+    this.#showTooltip(tipFor(this.#hover, this.#viewModel, this.#host.text()), canvas);
   }
 
-  #placeHold(view: Viewport, canvas: { width: number; height: number }, now: number): void {
+  #renderPowerHold(view: Viewport, canvas: { width: number; height: number }, now: number): void {
     const { pressed } = this.#gesture.context();
     if (pressed.kind !== 'power') return;
     const button = hitOf(this.#layout, pressed.device, 'power');
@@ -194,10 +197,10 @@ export class RoomHand {
       button.width * view.zoom,
     );
     const seconds = Math.max(1, Math.ceil((HOLD_MS - heldMs) / 1000));
-    this.#tip(holdTip(pressed.device, seconds, this.#viewModel, this.#host.text()), canvas);
+    this.#showTooltip(holdTip(pressed.device, seconds, this.#viewModel, this.#host.text()), canvas);
   }
 
-  #placeHeld(view: Viewport, canvas: { width: number; height: number }): void {
+  #renderDrag(view: Viewport, canvas: { width: number; height: number }): void {
     this.#refreshTargets();
     const { fixedPort, over } = this.#gesture.context();
     const from = fixedPort === null ? undefined : this.#layout?.ports.get(fixedPort);
@@ -212,16 +215,19 @@ export class RoomHand {
     if (aim !== undefined && target !== undefined && !target.ok) this.#layer.ring(aim, 'illegal', view, true);
     const end =
       aim !== undefined && target?.ok === true ? { x: aim.cx, y: aim.cy } : toRoom(view, this.#pointer);
-    this.#layer.hold(this.#kindInHand(target), { x: from.cx, y: from.cy + from.height * 0.2 }, end, view);
-    this.#tip(
-      aim === undefined || target === undefined
-        ? []
-        : dropTip(aim.id, target.note, target.ok, this.#host.text()),
+    this.#layer.hold(
+      this.#draggedCableKind(target),
+      { x: from.cx, y: from.cy + from.height * 0.2 },
+      end,
+      view,
+    );
+    this.#showTooltip(
+      aim === undefined || target === undefined ? [] : dropTip(target, this.#viewModel, this.#host.text()),
       canvas,
     );
   }
 
-  #kindInHand(target: LegalTarget | undefined): CableKind {
+  #draggedCableKind(target: LegalTarget | undefined): CableKind {
     const { lifted, shelf } = this.#gesture.context();
     if (lifted !== null) return lifted.cableKind;
     if (shelf !== 'auto') return shelf;
@@ -230,9 +236,9 @@ export class RoomHand {
     return first?.cableKind ?? 'lan';
   }
 
-  #tip(lines: readonly TipLine[], canvas: { width: number; height: number }): void {
-    if (this.#pointer === null) this.#tips.show([], 0, 0, canvas);
-    else this.#tips.show(lines, this.#pointer.x, this.#pointer.y, canvas);
+  #showTooltip(lines: readonly TipLine[], canvas: { width: number; height: number }): void {
+    if (this.#pointer === null) this.#tooltips.show([], 0, 0, canvas);
+    else this.#tooltips.show(lines, this.#pointer.x, this.#pointer.y, canvas);
   }
 
   #refreshTargets(): void {
@@ -269,19 +275,19 @@ export class RoomHand {
     return { x: at.x / this.#host.pixelRatio, y: at.y / this.#host.pixelRatio };
   }
 
-  #hear(output: GestureOutput): void {
+  #handleOutput(output: GestureOutput): void {
     if (output.type === 'intent') this.#host.onIntent(output.intent);
     else this.#host.onRefused(output.port, output.note);
   }
 }
 
-/** The middle of a port in canvas pixels; null when it cannot be seen from this side. */
+/** Returns the center of a port in canvas pixels, or null if it is not on the visible side. */
 export function portOnCanvas(layout: RoomLayout, port: PortId, view: Viewport): Point | null {
   const placed = layout.ports.get(port);
   return placed === undefined ? null : toCanvas(view, { x: placed.cx, y: placed.cy });
 }
 
-/** The middle of something to press on a device, in canvas pixels; null when it cannot be seen from this side. */
+/** Returns the center of a clickable area in canvas pixels, or null if it is not on the visible side. */
 export function hitOnCanvas(
   layout: RoomLayout,
   device: DeviceId,

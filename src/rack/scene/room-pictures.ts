@@ -4,22 +4,23 @@ import { paintRoom, type RoomPicture } from './paint-room.ts';
 import type { SoftCanvas } from './painted-texture.ts';
 import { takeSheet } from './room-sheets.ts';
 
-/** A picture in two sheets: the empty room, and on a clear sheet over it what is plugged and lit, so that a cable costs little. */
+/** A backdrop canvas with a transparent overlay for cables and labels, which makes cable changes cheap. */
 interface Layer {
   readonly back: SoftCanvas;
   readonly front: SoftCanvas;
-  /** What the back sheet shows; null before the first time. */
+  /** The viewport and layout for which the backdrop was painted, or null if it has not been painted. */
   backdrop: { readonly view: Viewport; readonly layout: RoomLayout } | null;
-  /** The view for which it was painted; null while it is out of date. */
+  /** The viewport for which the layer was painted, or null if the layer is stale. */
   painted: Viewport | null;
-  /** Where it lies, as a style; null while it is hidden. Kept, since to ask or tell an element its style costs each frame. */
+  /** The current CSS transform, or null if hidden. It is cached to avoid style access on every frame. */
   placed: string | null;
 }
 
 /**
- * The room at rest as two pictures behind Phaser's canvas: the whole room, and a sharp picture of the part in view once a
- * closer look stands still. Only one of them is seen while nothing moves. They are canvases of the page and no textures:
- * the browser keeps a picture that does not change for nothing, whereas Phaser would shade all its pixels with each blink.
+ * Draws the static content in two layers behind the Phaser canvas: the whole room, and a sharp close-up that
+ * is painted once the camera settles. Only one is visible while the camera is idle. They are DOM canvases
+ * because the browser composites an unchanged canvas cheaply, whereas Phaser would shade every pixel of a
+ * texture each time an LED blinks.
  */
 export class RoomPictures {
   readonly #pixelRatio: number;
@@ -27,20 +28,22 @@ export class RoomPictures {
   readonly #close: Layer;
   #canvas: Size = { width: 1, height: 1 };
 
-  /** `parent` is positioned and cuts off what reaches beyond it. */
+  /** `parent` must be a positioned element that clips its overflow. */
   constructor(parent: HTMLElement, pixelRatio: number) {
     this.#pixelRatio = pixelRatio;
     this.#whole = addLayer(parent);
     this.#close = addLayer(parent);
   }
 
-  /** Marks both pictures out of date: something that rests has changed. */
+  /** Marks both layers as stale after the static content changes. */
   invalidate(): void {
     this.#whole.painted = null;
     this.#close.painted = null;
   }
 
-  /** New size of what is seen. The sheets only grow: what reaches beyond is cut off, and new memory takes long. */
+  /**
+   * Sets the visible size. The canvases never shrink, because reallocation is slow and the excess is clipped.
+   */
   resize(canvas: Size): void {
     this.#canvas = canvas;
     for (const layer of [this.#whole, this.#close]) {
@@ -57,7 +60,7 @@ export class RoomPictures {
     }
   }
 
-  /** Puts the pictures in place. `settled`: the view stands still, so that the sharp picture is worth its time. */
+  /** Positions the layers. The expensive close-up is painted only if the camera has `settled`. */
   show(view: Viewport, picture: RoomPicture, settled: boolean): void {
     const whole = fitRoom(picture.layout, this.#canvas);
     const closer = view.zoom > whole.zoom * 1.001;
@@ -109,7 +112,7 @@ function addLayer(parent: HTMLElement): Layer {
   return { back, front, backdrop: null, painted: null, placed: null };
 }
 
-/** Paints on what is seen of a sheet: lines that are cut off at its edge would else turn out a little different there. */
+/** Clips painting to the visible area, so that lines at its edge render the same on any canvas size. */
 function paintWithin(
   { context }: SoftCanvas,
   { width, height }: Size,

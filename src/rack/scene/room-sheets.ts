@@ -1,12 +1,12 @@
 import type { Size } from '#rack/model';
 import { type SoftCanvas, softCanvas } from './painted-texture.ts';
 
-/** Opened early, for the picture of the whole room. */
+/** Canvases preallocated for the whole-room layer. */
 const opened: SoftCanvas[] = [];
 
 /**
- * Opens the two sheets that the first room is painted on, as large as the window, than which no room is larger. The browser
- * takes the memory for a canvas at the first stroke, which costs some milliseconds: here the page has nothing else to do.
+ * Preallocates two window-sized canvases for the first scene. The browser allocates canvas memory on the
+ * first draw call, which takes a few milliseconds, so the preload script does this while the page is idle.
  */
 export function openSheets({ width, height }: Size): void {
   for (const sheet of [softCanvas(width, height), softCanvas(width, height)]) {
@@ -15,7 +15,7 @@ export function openSheets({ width, height }: Size): void {
   }
 }
 
-/** A sheet that was opened early, or a new one. */
+/** Returns a preallocated canvas, or a new one if none is left. */
 export function takeSheet(): SoftCanvas {
   return opened.pop() ?? softCanvas(1, 1);
 }

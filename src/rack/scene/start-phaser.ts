@@ -1,7 +1,7 @@
 import { Game, Scene } from 'phaser';
 import { type RoomCanvas, takeCanvas } from './room-canvas.ts';
 
-/** Phaser with a canvas that is in no page yet, standing still. */
+/** A booted Phaser game with a detached canvas and a stopped render loop. */
 export interface PhaserGround {
   readonly game: Game;
   readonly scene: Scene;
@@ -9,13 +9,13 @@ export interface PhaserGround {
 
 let early: Promise<PhaserGround> | null = null;
 
-/** Starts Phaser for the next room, for a page that knows that one is to come. Never throws. */
+/** Starts Phaser in advance for the next scene. Never throws. */
 export function startPhaserEarly(): void {
   early ??= startPhaser();
   early.catch(() => {});
 }
 
-/** The Phaser that was started early, or a new one. Rejects when WebGL is missing. */
+/** Returns the prestarted Phaser instance or starts a new one. Rejects if WebGL is unavailable. */
 export function takePhaser(): Promise<PhaserGround> {
   const taken = early ?? startPhaser();
   early = null;
@@ -24,17 +24,17 @@ export function takePhaser(): Promise<PhaserGround> {
 
 async function startPhaser(): Promise<PhaserGround> {
   const opened = takeCanvas();
-  if (opened === null) throw new Error('The browser gives no WebGL context');
+  if (opened === null) throw new Error('Cannot create a WebGL context');
   await pageIsParsed();
   const started = await bootPhaser(opened);
-  // The room asks for each frame itself; Phaser's own loop would draw sixty a second for nothing. It begins right after
-  // the scene was made, and so cannot be stopped from in there.
+  // The scene renders on demand, so stop Phaser's 60 fps loop. The loop starts after the scene's `create`
+  // method returns and cannot be stopped from there.
   started.game.loop.stop();
   touchShader(started);
   return started;
 }
 
-/** Has the program built with which pictures are drawn: the card takes some milliseconds, which the page can use meanwhile. */
+/** Triggers compilation of the sprite shader, so that the GPU compiles it while the page does other work. */
 function touchShader({ game, scene }: PhaserGround): void {
   const touch = scene.add.blitter(0, 0, '__WHITE');
   touch.create(0, 0);
@@ -42,12 +42,12 @@ function touchShader({ game, scene }: PhaserGround): void {
   touch.destroy();
 }
 
-/** Takes the programs that have been built meanwhile into use. */
+/** Activates any shader programs that have finished compiling. */
 export function takeShaders(game: Game): void {
   for (const program of unfinishedShaders(game)) program.checkParallelCompile();
 }
 
-/** Whether a program is still being built, so that a frame may lack something. */
+/** Whether a shader is still compiling, in which case a frame may be incomplete. */
 export const lacksShaders = (game: Game): boolean => unfinishedShaders(game).length > 0;
 
 function unfinishedShaders({ renderer }: Game) {
@@ -56,7 +56,7 @@ function unfinishedShaders({ renderer }: Game) {
     : [];
 }
 
-/** Phaser boots no earlier; were it told to before, what its boot throws would reach nobody. */
+/** Phaser defers booting until the DOM is ready. Wait for that first so that boot errors can be caught. */
 async function pageIsParsed(): Promise<void> {
   if (document.readyState !== 'loading') return;
   await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve, { once: true }));
@@ -83,7 +83,7 @@ function bootPhaser({ canvas, context }: RoomCanvas): Promise<PhaserGround> {
         input: { keyboard: false, mouse: false, touch: false, gamepad: false },
         disableContextMenu: false,
         autoFocus: false,
-        // Everything is a picture with soft edges from one texture at a time: no more than that is worth its price.
+        // The scene draws soft-edged sprites from one texture at a time, so disable costlier features.
         render: {
           antialiasGL: false,
           stencil: false,
@@ -100,6 +100,6 @@ function bootPhaser({ canvas, context }: RoomCanvas): Promise<PhaserGround> {
   });
 }
 
-/** `Phaser.WEBGL` and `Phaser.Scale.NONE`, whose modules would bring more than two numbers. */
+/** The values of `Phaser.WEBGL` and `Phaser.Scale.NONE`, inlined to keep their modules out of the bundle. */
 const WEBGL = 2;
 const NO_SCALING = 0;

@@ -1,7 +1,6 @@
 import type { GameObjects, Scene } from 'phaser';
 import { PaintedTexture } from './painted-texture.ts';
 
-/** A line of a tooltip. */
 export interface TipLine {
   readonly text: string;
   readonly colour: string;
@@ -11,7 +10,7 @@ const WIDTH = 460;
 const HEIGHT = 116;
 const SANS = '"IBM Plex Sans", "DejaVu Sans", sans-serif';
 
-/** One tooltip in the canvas, beside the pointer. */
+/** Draws a tooltip on the canvas next to the pointer. */
 export class TipLayer {
   readonly #scene: Scene;
   #texture: PaintedTexture | null = null;
@@ -26,7 +25,7 @@ export class TipLayer {
     this.#image = scene.add.image(0, 0, '__WHITE').setOrigin(0, 0).setDepth(40).setVisible(false);
   }
 
-  /** Shows lines beside a point in canvas pixels, inside the canvas; no lines hide it. */
+  /** Shows the tooltip next to a point in canvas pixels, keeping it on the canvas. An empty list hides it. */
   show(lines: readonly TipLine[], x: number, y: number, canvas: { width: number; height: number }): void {
     if (lines.length === 0) {
       this.#image.setVisible(false);

@@ -1,4 +1,12 @@
-import type { CableView, DeviceId, DeviceView, PortView, RackViewModel, RoomHit } from '#rack/model';
+import type {
+  CableView,
+  DeviceId,
+  DeviceView,
+  LegalTarget,
+  PortView,
+  RackViewModel,
+  RoomHit,
+} from '#rack/model';
 import { statusColours } from './colours.ts';
 import type { RackText } from './rack-text.ts';
 import type { TipLine } from './tip-layer.ts';
@@ -9,7 +17,7 @@ const GOOD = '#57e389';
 const BAD = '#ff8080';
 const WARN = '#ffc866';
 
-/** What the tooltip says about the thing under the pointer. */
+/** Returns the tooltip for the object under the pointer. */
 export function tipFor(hit: RoomHit, viewModel: RackViewModel, text: RackText): readonly TipLine[] {
   if (hit.kind === 'background') return [];
   const device = viewModel.devices.find((each) => each.id === hit.device);
@@ -21,13 +29,12 @@ export function tipFor(hit: RoomHit, viewModel: RackViewModel, text: RackText): 
   return portTip(device, port, viewModel, text);
 }
 
-/** Name and state of a device. */
+/** Returns a line with the device's name and status. */
 function deviceLine(device: DeviceView, text: RackText): TipLine {
   const status = text(`status.${device.status}`);
   return { text: text('tip.device', { device: device.name, status }), colour: statusColours[device.status] };
 }
 
-/** What a click there does. */
 function whatClickDoes(hit: RoomHit, device: DeviceView, text: RackText): string {
   if (hit.kind === 'systemDisk') return text('tip.systemDisk');
   if (hit.kind === 'console') return text('tip.console', { device: device.name });
@@ -35,7 +42,7 @@ function whatClickDoes(hit: RoomHit, device: DeviceView, text: RackText): string
   return text('tip.closer');
 }
 
-/** What the tooltip says while a power button is held; `seconds` are still to go. */
+/** Returns the tooltip shown while a power button is held. `seconds` is the time remaining. */
 export function holdTip(
   device: DeviceId,
   seconds: number,
@@ -47,13 +54,26 @@ export function holdTip(
   return [deviceLine(held, text), { text: text('tip.holding', { seconds }), colour: WARN }];
 }
 
-/** What the tooltip says while a plug is over a port. */
-export function dropTip(port: string, note: string, ok: boolean, text: RackText): readonly TipLine[] {
-  const title = { text: text('tip.drop', { port: spell(port) }), colour: PLAIN };
+/** Returns the tooltip shown while a plug is dragged over a port. */
+export function dropTip(
+  { port, note, ok }: LegalTarget,
+  viewModel: RackViewModel,
+  text: RackText,
+): readonly TipLine[] {
+  const title = { text: text('tip.drop', { port: formatPortName(port, viewModel) }), colour: PLAIN };
   return note === '' ? [title] : [title, { text: note, colour: ok ? WARN : BAD }];
 }
 
-/** `NODE1/nic1` as `NODE1 · nic1`; used where a port is named without its device at hand. */
+/** Returns the device name and the port's printed label, such as `NODE1 · NIC1`. */
+function formatPortName(id: string, viewModel: RackViewModel): string {
+  for (const device of viewModel.devices) {
+    const port = device.ports.find((each) => each.id === id);
+    if (port !== undefined) return `${device.name} · ${port.label}`;
+  }
+  return spell(id);
+}
+
+/** Formats `NODE1/nic1` as `NODE1 · nic1`. Used when the device's view model is not available. */
 function spell(port: string): string {
   return port.replace('/', ' · ');
 }
@@ -91,7 +111,7 @@ function portTip(
   return lines;
 }
 
-/** A device that is off is no fault, so neither is its dark cable. */
+/** A link that is down because a device is turned off is not shown as an error. */
 const linkColours: Readonly<Record<PortView['link'], string>> = {
   up: GOOD,
   down: BAD,

@@ -1,4 +1,4 @@
-/** The id of the row of a list or tree that an element is in. Cells have keys of their own, which are not asked for. */
+/** Returns the key of the list or tree row that contains an element. Cell keys are ignored. */
 export function keyOf(target: Element): string | null {
   return target.closest('[role=row][data-key]')?.getAttribute('data-key') ?? null;
 }

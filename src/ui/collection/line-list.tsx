@@ -1,33 +1,34 @@
 import { memo, type ReactNode, type RefObject, useCallback, useEffect, useRef } from 'react';
 import { ListBox as AriaListBox, ListBoxItem, type Selection } from 'react-aria-components';
 
-/** One line of a text. */
 export interface TextLine {
   readonly id: string;
   readonly text: string;
-  /** How much the line should catch the eye. */
+  /** Highlights the line by severity. */
   readonly tone?: 'warning' | 'error' | undefined;
 }
 
 export interface LineListProps {
   readonly label: string;
-  /** What the lines are written in, when that is not the language of the page. */
+  /** The language of the lines, if it differs from the page language. */
   readonly language?: string;
   readonly lines: readonly TextLine[];
   readonly selectedId: string | null;
   readonly onSelect: (id: string | null) => void;
-  /** Whether long lines are broken; otherwise the list scrolls sideways. */
+  /** Whether long lines wrap. If false, the list scrolls horizontally. */
   readonly wraps: boolean;
   /** Shown when there are no lines. */
   readonly emptyText: string;
 }
 
-/** So near to its end a list counts as scrolled down; fractions of pixels differ between browsers. */
+/**
+ * Tolerance for detecting that the list is scrolled to the end. Browsers round scroll positions differently.
+ */
 const END_PX = 8;
 
 /**
- * A text that only grows, line by line in type of one width, to read and to choose a line of. It stays at its newest line
- * as long as nobody has scrolled up or chosen one. Drawn again only when something of it changes: a long text is dear.
+ * An append-only list of selectable monospace lines. It follows the newest line unless the user has scrolled
+ * up or selected a line. It is memoized because long logs are expensive to render.
  */
 export const LineList = memo(function LineList(props: LineListProps): ReactNode {
   const { lines, selectedId, wraps } = props;
@@ -72,9 +73,9 @@ export const LineList = memo(function LineList(props: LineListProps): ReactNode 
 });
 
 /**
- * Keeps a list at its end while lines come, break anew or the window changes its size; the rows are drawn some time after
- * the list, so that the page itself has to say when. The result has to hear of scrolling: only a list whose size stayed was
- * scrolled by a person.
+ * Keeps a list scrolled to the end when lines are added or rewrapped, or the window is resized. Rows render
+ * later than the list, so DOM observers detect the changes. Returns a scroll handler, which treats a scroll
+ * as user-initiated only if the list's size has not changed.
  */
 function useFollowing(box: RefObject<HTMLElement | null>, mayFollow: boolean): () => void {
   const state = useRef({ isAtEnd: true, size: '' });

@@ -1,35 +1,33 @@
 import type { ReactNode } from 'react';
 import type { IconName, IconState } from '../icon/icon.tsx';
 
-/** One column of a list. */
 export interface ListColumn<Row> {
   readonly id: string;
   readonly label: string;
-  /** The text of a cell; also what is sorted by and what type-ahead finds, in the first column. */
+  /** Returns the cell text. It is also the default sort key and, in the first column, the type-ahead text. */
   readonly text: (row: Row) => string;
-  /** What is drawn instead of the text. */
+  /** Renders custom content instead of the text. */
   readonly cell?: (row: Row) => ReactNode;
-  /** What is sorted by instead of the text. */
+  /** Returns a sort key to use instead of the text. */
   readonly sortBy?: (row: Row) => string | number;
-  /** Pixels at the standard text size. The last column takes what is left unless it says a width. */
+  /** Width in pixels at the default text size. If omitted, the column fills the remaining space. */
   readonly width?: number;
   readonly align?: 'start' | 'end';
   readonly isSortable?: boolean;
 }
 
-/** Picture in front of the first cell. */
+/** The icon at the start of a row's first cell. */
 export interface RowIcon {
   readonly name: IconName;
   readonly state?: IconState | undefined;
 }
 
-/** Column and direction of sorting. */
 export interface ListSort {
   readonly column: string;
   readonly direction: 'ascending' | 'descending';
 }
 
-/** Rows in the order of a sort; rows that compare alike keep theirs. Numbers in texts sort by value (NODE2, NODE10). */
+/** Sorts rows stably. Numbers within text are compared by value, so NODE2 comes before NODE10. */
 export function sortRows<Row>(
   rows: readonly Row[],
   columns: readonly ListColumn<Row>[],

@@ -28,23 +28,23 @@ export interface ListViewProps<Row extends { readonly id: string }> {
   readonly icon?: (row: Row) => RowIcon;
   readonly selectedId?: string | null;
   readonly onSelect?: (id: string | null) => void;
-  /** Double-click or Enter. */
+  /** Called on double-click or Enter. */
   readonly onOpen?: (id: string) => void;
-  /** The Delete key on the selected row. */
+  /** Called when Delete is pressed while a row is selected. */
   readonly onDelete?: (id: string) => void;
-  /** Menu of a row, or with `null` of the empty area. */
+  /** Returns the context menu for a row, or for the empty area if `id` is null. */
   readonly contextMenu?: (id: string | null) => readonly MenuEntry[];
   readonly defaultSort?: ListSort;
-  /** The sort, when the caller keeps it; then `onSort` hears of a click on a heading. */
+  /** The controlled sort order. `onSort` is called when the user clicks a column header. */
   readonly sort?: ListSort | null;
   readonly onSort?: (sort: ListSort) => void;
-  /** Columns become as wide as what stands in them; where they do not all fit, the list scrolls. */
+  /** Whether to size columns to their content. The list scrolls if they do not all fit. */
   readonly fitsColumns?: boolean;
   /** Shown when there are no rows. */
   readonly emptyText?: string;
 }
 
-/** A list with columns that sort and resize, as the right half of a console. */
+/** A list with sortable, resizable columns, as used in a console's details pane. */
 export function ListView<Row extends { readonly id: string }>(props: ListViewProps<Row>): ReactNode {
   const t = useText();
   const [ownSort, setSort] = useState<ListSort | null>(props.defaultSort ?? null);
@@ -65,7 +65,7 @@ export function ListView<Row extends { readonly id: string }>(props: ListViewPro
     props.onDelete?.(props.selectedId);
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the table inside
+    // biome-ignore lint/a11y/noStaticElementInteractions: key events bubble up from the table
     <div className="c-list-box c-sunken" ref={sizes.box} {...menu.props} onKeyDown={onKeyDown}>
       <ResizableTableContainer className="c-list-scroll" {...sizes.container}>
         <Table
@@ -119,14 +119,14 @@ function firstOf(selection: Selection): string | null {
   return first === undefined ? null : String(first);
 }
 
-/** Text that is cut shows itself whole under the pointer. */
+/** Shows the full text as a tooltip if it is truncated. */
 function tellCut({ currentTarget }: PointerEvent<HTMLElement>): void {
   const isCut = currentTarget.scrollWidth > currentTarget.clientWidth;
   if (isCut) currentTarget.title = currentTarget.textContent;
   else currentTarget.removeAttribute('title');
 }
 
-/** What stands in a cell, with the row's icon in the first. */
+/** Renders a cell's content, preceded by the row icon in the first column. */
 function cellContent<Row>(
   row: Row,
   column: ListColumn<Row>,

@@ -7,12 +7,12 @@ import { TreeToggle } from './tree-toggle.tsx';
 
 export type TaskStatus = 'waiting' | 'running' | 'ok' | 'information' | 'warning' | 'error';
 
-/** One step of a long job, with what it found. */
+/** One step of a long-running operation, with its result. */
 export interface Task {
   readonly id: string;
   readonly label: string;
   readonly status: TaskStatus;
-  /** Text under the task when it is opened. */
+  /** Text shown below the task when it is expanded. */
   readonly detail?: string | undefined;
   readonly children?: readonly Task[];
 }
@@ -22,7 +22,7 @@ export interface TaskListProps {
   readonly tasks: readonly Task[];
   readonly selectedId?: string | null;
   readonly onSelect?: (id: string) => void;
-  /** Double-click or Enter, e.g. to show details. */
+  /** Called on double-click or Enter, for example to show details. */
   readonly onOpen?: (id: string) => void;
 }
 
@@ -44,15 +44,15 @@ const STATUS_TEXT = {
   error: 'ui:status.error',
 } as const;
 
-/** The worst of several states, as a parent shows it: error, warning, running, then the rest. */
+/** Returns the status to show for a parent task. Errors take priority, then warnings, then running tasks. */
 export function worstStatus(tasks: readonly Pick<Task, 'status'>[]): TaskStatus {
   const order: readonly TaskStatus[] = ['error', 'warning', 'running', 'waiting', 'information', 'ok'];
   return order.find((status) => tasks.some((task) => task.status === status)) ?? 'ok';
 }
 
 /**
- * The tree of checks of "Analyzing Configuration". What went wrong opens by itself;
- * a task opened or closed by hand stays so.
+ * The task tree on the "Analyzing Configuration" page. Tasks that are running or have problems expand
+ * automatically, unless the user has toggled them.
  */
 export function TaskList(props: TaskListProps): ReactNode {
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());

@@ -1,24 +1,23 @@
 import type { IconName, IconState } from '../icon/icon.tsx';
 
-/** A node of a tree. */
 export interface TreeNode {
   readonly id: string;
   readonly label: string;
   readonly icon?: IconName;
   readonly state?: IconState | undefined;
-  /** What the state mark says to screen readers, e.g. "Down". */
+  /** The screen reader text for the state overlay, such as "Down". */
   readonly stateText?: string | undefined;
   readonly children?: readonly TreeNode[];
 }
 
-/** Ids of every node that has children; to open a whole tree. */
+/** Lists the IDs of all nodes that have children. Use it to expand an entire tree. */
 export function branchIds(nodes: readonly TreeNode[]): readonly string[] {
   return nodes.flatMap((node) =>
     node.children !== undefined && node.children.length > 0 ? [node.id, ...branchIds(node.children)] : [],
   );
 }
 
-/** Finds a node anywhere in a forest. */
+/** Finds a node by ID at any depth. */
 export function findNode(nodes: readonly TreeNode[], id: string): TreeNode | undefined {
   for (const node of nodes) {
     if (node.id === id) return node;

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Button } from 'react-aria-components';
 import { useText } from '../use-text.ts';
 
-/** The plus or minus box in front of a branch. */
+/** The plus or minus button that expands or collapses a tree node. */
 export function TreeToggle({ isExpanded }: { isExpanded: boolean }): ReactNode {
   const t = useText();
   return (

@@ -13,17 +13,20 @@ export interface TreeViewProps {
   readonly nodes: readonly TreeNode[];
   readonly selectedId?: string | null;
   readonly onSelect?: (id: string) => void;
-  /** Controlled set of open nodes; otherwise `defaultExpandedIds` and the tree's own memory. */
+  /**
+   * The controlled set of expanded nodes. If omitted, the tree manages it, starting from
+   * `defaultExpandedIds`.
+   */
   readonly expandedIds?: readonly string[];
   readonly defaultExpandedIds?: readonly string[];
   readonly onExpandedChange?: (ids: readonly string[]) => void;
-  /** Double-click or Enter. */
+  /** Called on double-click or Enter. */
   readonly onOpen?: (id: string) => void;
-  /** Menu of a node; also selects it, as Explorer does. */
+  /** Returns a node's context menu. As in Windows Explorer, opening the menu also selects the node. */
   readonly contextMenu?: (id: string) => readonly MenuEntry[];
 }
 
-/** A classic tree with dotted lines and plus/minus boxes. Selection follows the focus. */
+/** A classic Windows tree view with dotted lines and plus/minus buttons. Selection follows focus. */
 export function TreeView(props: TreeViewProps): ReactNode {
   const [ownExpanded, setOwnExpanded] = useState<readonly string[]>(props.defaultExpandedIds ?? []);
   const expanded = props.expandedIds ?? ownExpanded;
@@ -62,7 +65,7 @@ export function TreeView(props: TreeViewProps): ReactNode {
   );
 }
 
-/** `guides` says for each level above whether its line goes on below this row. */
+/** `guides` indicates, for each ancestor level, whether its guide line continues below this row. */
 function renderNodes(nodes: readonly TreeNode[], guides: readonly boolean[]): ReactNode {
   return nodes.map((node, index) => {
     const isLast = index === nodes.length - 1;
@@ -98,7 +101,7 @@ function Row({ node, guides, isLast, isExpanded, hasChildren }: RowProps): React
   return (
     <div className="c-tree-content">
       {guides.map((goesOn, level) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a guide has no identity but its level
+        // biome-ignore lint/suspicious/noArrayIndexKey: guides are identified by their level
         <span key={level} className="c-tree-guide" data-line={(goesOn && level > 0) || undefined} />
       ))}
       <span

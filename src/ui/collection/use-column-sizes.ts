@@ -5,23 +5,26 @@ import { useFittedColumns } from './use-fitted-columns.ts';
 
 type ColumnSize = NonNullable<ComponentProps<typeof Column>['width']>;
 type Widths = ReadonlyMap<Key, ColumnSize>;
-/** What a heading is told of its width. */
 export type HeadSize = Pick<ComponentProps<typeof Column>, 'width' | 'minWidth' | 'defaultWidth'>;
 
 const NARROWEST = 40;
 const noRows: readonly never[] = [];
 
-/** A list with other columns is another list: what was pulled wider there says nothing here. */
+/**
+ * Identifies a list by its label and columns, so that manual resizing does not carry over to another list.
+ */
 function columnsKey<Row>(label: string, columns: readonly ListColumn<Row>[]): string {
   return [label, ...columns.map(({ id, label: heading }) => `${id}=${heading}`)].join('|');
 }
 
-/** As wide as the column says, but never too narrow for its heading, which has another length in each language. */
+/** Uses the declared width, but leaves enough space for the header text, whose length varies by language. */
 function ownSizeOf<Row>({ width }: ListColumn<Row>, heading: number | undefined): HeadSize {
   return { minWidth: heading ?? NARROWEST, defaultWidth: width ?? '1fr' };
 }
 
-/** As wide as it was pulled, else as its texts are; the last one takes what is left besides. */
+/**
+ * Uses the width set by the user, or else the content width. A column with no declared width fills the rest.
+ */
 function sizeOf<Row>(
   { width }: ListColumn<Row>,
   fitted: number | undefined,
@@ -33,7 +36,7 @@ function sizeOf<Row>(
     : { minWidth: NARROWEST, width: fitted ?? width };
 }
 
-/** How wide the columns of a list are: as they say themselves, or (`fits`) as what stands in them needs. */
+/** Computes column widths from the column definitions or, if `fits` is true, from the content. */
 export function useColumnSizes<Row>(
   label: string,
   columns: readonly ListColumn<Row>[],
@@ -41,7 +44,7 @@ export function useColumnSizes<Row>(
   fits: boolean,
 ): {
   readonly box: RefObject<HTMLDivElement | null>;
-  /** For the container of the table: hears of a column that is pulled. */
+  /** Props for the table container, which reports when the user resizes a column. */
   readonly container: { readonly onResize?: (widths: Widths) => void };
   readonly of: (column: ListColumn<Row>) => HeadSize;
 } {

@@ -1,22 +1,21 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { ListColumn } from './list-model.ts';
 
-/** No column is made wider than this by what stands in it, in pixels at the standard text size. */
+/** Maximum automatic column width, in pixels at the default text size. */
 const WIDEST = 260;
-/** What a cell has besides its text: its padding; in the first column the picture of the row as well. */
+/** Space that a cell needs in addition to its text. Only the first column has an icon. */
 const AROUND_TEXT = 22;
 const PICTURE = 22;
-/** The mark of sorting behind a heading. */
+/** Width of the sort indicator after the header text. */
 const SORT_MARK = 14;
-/** Rows beyond these are not looked at. */
 const LOOKED_AT = 200;
 
-/** How wide each column has to be for its heading and its texts, by its id. Columns grow with what comes and never shrink, so that nothing jumps. */
+/** The width that each column's content needs, by column ID. Columns never shrink, to avoid layout shifts. */
 export type FittedColumns = Readonly<Record<string, number>>;
 
 const none: FittedColumns = {};
 
-/** Measures the columns of a list in the font of its box. `list` says which list it is: another one begins anew. */
+/** Measures columns using the container's font. The widths are reset when the `list` key changes. */
 export function useFittedColumns<Row>(
   box: RefObject<HTMLElement | null>,
   list: string,

@@ -1,13 +1,13 @@
 import { Component, createContext, type ReactNode } from 'react';
 
-/** How often the nearest boundary has drawn its view anew; what failed to load is tried again when this changes. */
+/** The retry count of the nearest error boundary. Lazy views reload after a failure when it changes. */
 export const AttemptContext = createContext(0);
 
 export interface CrashBoundaryProps {
-  /** What to show instead; `retry` draws the view anew. */
+  /** Renders the fallback after a crash. Call `retry` to render the view again. */
   readonly fallback: (retry: () => void, problem: unknown) => ReactNode;
   readonly children: ReactNode;
-  /** Told once for each crash, with the error. */
+  /** Called with the error once per crash. */
   readonly onCrash?: ((problem: unknown) => void) | undefined;
 }
 
@@ -17,7 +17,9 @@ interface State {
   readonly hasCrashed: boolean;
 }
 
-/** Keeps a crash inside one view: the engine and the log live outside React and go on. */
+/**
+ * An error boundary that confines a crash to one view. The engine and log are outside React and keep running.
+ */
 export class CrashBoundary extends Component<CrashBoundaryProps, State> {
   override state: State = { attempt: 0, problem: null, hasCrashed: false };
 

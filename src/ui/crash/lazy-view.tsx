@@ -1,9 +1,9 @@
 import { type ComponentType, type LazyExoticComponent, lazy, type ReactNode, use } from 'react';
 import { AttemptContext } from './crash-boundary.tsx';
 
-/** A view in a file of its own, which can be fetched before it is drawn. */
+/** A code-split component that can be preloaded. */
 export type LazyView<Props extends object> = ((props: Props) => ReactNode) & {
-  /** Fetches the file now; what is there is drawn at once, without a loading screen. */
+  /** Loads the chunk now, so that the component later renders without a loading screen. */
   preload(): Promise<void>;
 };
 
@@ -14,8 +14,8 @@ interface Load<Props> {
 }
 
 /**
- * A view in a file of its own, as `React.lazy` makes them. What failed to load there has failed for good; here the file is
- * asked for again when the boundary around it is told to retry.
+ * Like `React.lazy`, except that a failed load is not permanent. The chunk is requested again when the
+ * enclosing error boundary retries.
  */
 export function lazyView<Props extends object>(load: () => Promise<ComponentType<Props>>): LazyView<Props> {
   let arrived: ComponentType<Props> | null = null;
@@ -35,7 +35,7 @@ export function lazyView<Props extends object>(load: () => Promise<ComponentType
     };
     return begun;
   };
-  // biome-ignore lint/correctness/noComponentHookFactories: as with React.lazy, each is made once, at the top of a module
+  // biome-ignore lint/correctness/noComponentHookFactories: called once at module scope, like React.lazy
   function View(props: Props): ReactNode {
     const attempt = use(AttemptContext);
     if (arrived !== null) {

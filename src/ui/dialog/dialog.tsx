@@ -23,23 +23,23 @@ export interface DialogProps {
   readonly title: string;
   readonly icon?: ReactNode;
   readonly children: ReactNode;
-  /** The row of buttons at the foot. */
+  /** The button row at the bottom of the dialog. */
   readonly buttons?: ReactNode;
-  /** Escape, the close button of the title bar. Without it the dialog can only be answered. */
+  /** Called on Escape or the title bar's close button. If omitted, the dialog cannot be dismissed. */
   readonly onClose?: (() => void) | undefined;
-  /** Enter in a field; usually what the default button does. */
+  /** Called when Enter is pressed in a field. It usually performs the default button's action. */
   readonly onSubmit?: (() => void) | undefined;
-  /** Width in rem; the height follows the content. */
+  /** Width in rem. The height depends on the content. */
   readonly width?: number;
   readonly className?: string;
-  /** Element that says what a message is about, for `role="alertdialog"`. */
+  /** The ID of the element that contains the message, for `role="alertdialog"`. */
   readonly describedBy?: string;
   readonly isAlert?: boolean;
 }
 
 /**
- * A modal dialog. It is modal to the window that owns it, as in Windows: the owner is inert, the rest of the
- * game (clock, pager, other machines) stays in reach. Mount it to open it.
+ * A dialog that is modal to its owner window, as in Windows. The owner becomes inert, but the clock, pager
+ * and other servers remain usable. Mount the component to open the dialog.
  */
 export function Dialog(props: DialogProps): ReactNode {
   const owner = use(WindowContext);
@@ -55,7 +55,7 @@ export function Dialog(props: DialogProps): ReactNode {
 interface DialogFrameProps extends DialogProps {
   readonly id: string;
   readonly owner: WindowContextValue | null;
-  /** The dialogs of the same owner: of a window or dialog, or of the page. */
+  /** The modal stack of the owner, which is a window, another dialog or the page. */
   readonly around: Modals;
 }
 
@@ -132,7 +132,7 @@ const NOTHING = () => {};
 function useOwnerInert(owner: WindowContextValue | null, hold: Modals['hold'], id: string): void {
   const focusLast = owner?.focusLast;
   const previous = useRef<HTMLElement | null>(null);
-  // Taken while rendering for the first time: in an effect the dialog would have moved the focus already.
+  // Capture the focused element during the first render. By the time effects run, focus has already moved.
   if (previous.current === null && document.activeElement instanceof HTMLElement) {
     previous.current = document.activeElement;
   }
@@ -175,8 +175,9 @@ function useInitialFocus(element: HTMLElement | null): void {
 }
 
 /**
- * Keeps a dialog within its desktop, as far as it fits, whenever one of them moves or changes its size. Returns the way to
- * move it. The place is written to the element at once: two observers that report in one frame must not both shift it.
+ * Keeps as much of a dialog as possible on its desktop when either one moves or is resized. Returns a
+ * function that moves the dialog. The position is written directly to the DOM, so that two observers firing
+ * in the same frame do not both apply the correction.
  */
 function useDialogPlace(element: HTMLElement | null): (dx: number, dy: number) => void {
   const at = useRef({ x: 0, y: 0 });
@@ -193,7 +194,7 @@ function useDialogPlace(element: HTMLElement | null): (dx: number, dy: number) =
     if (element === null || layer === null || layer === undefined) return;
     const keep = () => keepInside(element, at.current);
     keep();
-    // The windows that own it carry it along when they move or change their size.
+    // The dialog also moves when one of its owner windows is moved or resized.
     const owners = ownersOf(element);
     const sizes = new ResizeObserver(keep);
     for (const box of [element, layer, ...owners]) sizes.observe(box);
@@ -212,10 +213,10 @@ interface Place {
   y: number;
 }
 
-/** Puts the dialog so far from the middle of its owner. */
+/** Sets the dialog's offset from the center of its owner. */
 function place(element: HTMLElement, at: Place, to: Place): void {
   Object.assign(at, to);
-  // Not a transform: that would move what is fixed inside, such as the anchor of a context menu.
+  // A CSS transform would displace fixed-position descendants, such as context menu anchors.
   element.style.setProperty('left', `${to.x}px`);
   element.style.setProperty('top', `${to.y}px`);
 }
@@ -225,7 +226,7 @@ function keepInside(element: HTMLElement, at: Place): void {
   if (layer === null) return;
   const bounds = layer.getBoundingClientRect();
   element.style.maxHeight = `${bounds.height}px`;
-  // A sheet has no place of its own.
+  // On narrow screens, dialogs fill the screen and have no offset.
   if (isNarrow()) {
     place(element, at, { x: 0, y: 0 });
     return;
@@ -236,13 +237,13 @@ function keepInside(element: HTMLElement, at: Place): void {
   if (x !== 0 || y !== 0) place(element, at, { x: at.x + x, y: at.y + y });
 }
 
-/** The windows and dialogs around a dialog. */
+/** Lists the windows and dialogs that contain a dialog. */
 function ownersOf(element: HTMLElement): readonly Element[] {
   const owner = element.parentElement?.closest<HTMLElement>('.c-window');
   return owner === null || owner === undefined ? [] : [owner, ...ownersOf(owner)];
 }
 
-/** How far a stretch has to move to lie between two bounds; what is longer than they are apart begins at the first. */
+/** Returns the shift that brings a range within bounds. A range that is too long is aligned to `min`. */
 function shiftInto(from: number, to: number, min: number, max: number): number {
   return from < min || to - from > max - min ? min - from : Math.min(0, max - to);
 }

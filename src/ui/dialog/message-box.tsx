@@ -11,10 +11,10 @@ export interface MessageBoxProps {
   readonly kind: MessageKind;
   readonly title: string;
   readonly children: ReactNode;
-  /** Left to right; the first is the default unless `defaultButton` says otherwise. */
+  /** The buttons from left to right. The first is the default unless `defaultButton` is set. */
   readonly buttons?: readonly MessageButton[];
   readonly defaultButton?: MessageButton;
-  /** Escape and the close button answer `cancel`, `no` or, with OK alone, `ok`. */
+  /** Escape and the close button report the first of `cancel`, `no` and `ok` that is available. */
   readonly onAnswer: (answer: MessageButton) => void;
 }
 
@@ -25,7 +25,7 @@ const ICONS: Readonly<Record<MessageKind, IconName>> = {
   question: 'question',
 };
 
-/** A message with an answer. Mount it to ask, unmount it in `onAnswer`. */
+/** A modal message box. Mount it to show the message, and unmount it in `onAnswer`. */
 export function MessageBox(props: MessageBoxProps): ReactNode {
   const t = useText();
   const textId = useId();

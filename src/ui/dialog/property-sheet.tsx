@@ -12,17 +12,17 @@ export interface PropertySheetProps {
   readonly onSelectTab?: (id: string) => void;
   readonly onOk: () => void;
   readonly onCancel: () => void;
-  /** Without it there is no Apply button. */
+  /** If omitted, the Apply button is hidden. */
   readonly onApply?: () => void;
   readonly canApply?: boolean;
   readonly canOk?: boolean;
   /** Why OK and Apply are disabled. */
   readonly blockedReason?: string | undefined;
-  /** In rem. */
+  /** Width in rem. */
   readonly width?: number;
 }
 
-/** Tabs with OK, Cancel and Apply. The caller owns all values. */
+/** A tabbed dialog with OK, Cancel and Apply buttons. The caller manages all field values. */
 export function PropertySheet(props: PropertySheetProps): ReactNode {
   const t = useText();
   const canOk = props.canOk !== false;

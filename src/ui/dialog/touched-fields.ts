@@ -1,16 +1,16 @@
-/** What is known of one field of a wizard page. */
+/** The interaction state of a field on a wizard page. */
 export interface FieldTouch {
-  /** A field to type into; others are lists, boxes and buttons. */
+  /** True for a text field, and false for a list, check box or button. */
   readonly isText: boolean;
   readonly isFilled: boolean;
   readonly hasFocus: boolean;
-  /** It was left, or, when it is no field to type into, used. */
+  /** Whether the user has left the field or, for a non-text field, interacted with it. */
   readonly isTouched: boolean;
 }
 
 /**
- * Whether it is time to say what is wrong with a page: nothing can be filled in, or something was touched and no field
- * is still to be filled in for the first time.
+ * Whether to show a page's validation error. It is shown if the page has no fields, or once the user has
+ * touched a field and no text field is still awaiting its first input.
  */
 export function isTimeToComplain(fields: readonly FieldTouch[]): boolean {
   if (fields.length === 0) return true;
@@ -23,17 +23,16 @@ const TEXT =
   'input:not([type=hidden], [type=checkbox], [type=radio], [readonly], [tabindex="-1"], :disabled), textarea:not([readonly], :disabled)';
 const OTHER = 'input:not([readonly], :disabled), button:not(:disabled), [role=listbox]';
 
-/** The field of the kit that an element is part of. */
+/** Returns the field component's root element for an event target, or null if it is not in a field. */
 export function fieldOf(target: EventTarget | null): Element | null {
   return target instanceof Element ? target.closest('.c-field, .c-dual-box, .c-check-wrap') : null;
 }
 
-/** Whether an element is one to type into. */
 export function isTextPart(target: EventTarget | null): boolean {
   return target instanceof Element && target.matches(TEXT);
 }
 
-/** The fields of a page as they are now. */
+/** Reads the current state of every field on a page. */
 export function fieldsIn(page: Element, touched: ReadonlySet<Element>): readonly FieldTouch[] {
   const all = [...page.querySelectorAll('.c-field, .c-dual-box, .c-check-wrap')];
   return all.flatMap((field) => {

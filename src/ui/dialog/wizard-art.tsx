@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-/** The small picture at the right of a header band: two servers and what they share. */
+/** The illustration on the right of the wizard header, showing two servers and a shared disk. */
 export function WizardHeaderArt(): ReactNode {
   return (
     <svg className="c-wizard-header-art" viewBox="0 0 56 48" width="56" height="48" aria-hidden="true">
@@ -14,7 +14,7 @@ export function WizardHeaderArt(): ReactNode {
   );
 }
 
-/** The tall picture at the left of a welcome or finish page. */
+/** The tall illustration on the left of a welcome or completion page. */
 export function WizardWatermark(): ReactNode {
   return (
     <div className="c-wizard-watermark" aria-hidden="true">

@@ -12,12 +12,12 @@ import { ComplaintContext } from './wizard-note.tsx';
 export interface WizardContentProps {
   readonly box: RefObject<HTMLDivElement | null>;
   readonly titleId: string;
-  /** Next was tried on this page, in vain. */
+  /** Whether the user pressed Next on this page while it was disabled. */
   readonly wasTried: boolean;
   readonly children: ReactNode;
 }
 
-/** The fields of one page; mounted anew for each. It notices which of them were touched. */
+/** Wraps a wizard page's fields and tracks which ones the user has touched. It is remounted for each page. */
 export function WizardContent({ box, titleId, wasTried, children }: WizardContentProps): ReactNode {
   const touched = useRef(new Set<Element>());
   const [isTime, setTime] = useState(false);
@@ -44,7 +44,7 @@ export function WizardContent({ box, titleId, wasTried, children }: WizardConten
       aria-labelledby={titleId}
       onBlur={({ target, relatedTarget }) => {
         const field = fieldOf(target);
-        // Another window of the browser is no reason to complain.
+        // Switching to another browser window should not trigger validation.
         if (document.hasFocus() && field?.contains(relatedTarget) === false) touch(field);
       }}
       onClickCapture={used}
@@ -57,7 +57,7 @@ export function WizardContent({ box, titleId, wasTried, children }: WizardConten
 
 const FOCUSABLE = ':is(a[href], button, input, select, textarea, [tabindex]):not(:disabled, [tabindex="-1"])';
 
-/** A page with nothing to stop at is scrolled by keyboard once it can be stopped at itself. */
+/** Makes a page focusable if it has no focusable content, so that it can be scrolled with the keyboard. */
 function letScroll(box: HTMLElement | null): void {
   if (box?.querySelector(FOCUSABLE) === null) box.tabIndex = 0;
   else box?.removeAttribute('tabindex');

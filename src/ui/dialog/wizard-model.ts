@@ -1,27 +1,27 @@
 import type { ReactNode } from 'react';
 
-/** One page of a wizard. The caller owns what is entered on it, so going back loses nothing. */
+/** A wizard page. The caller stores its field values, so they are preserved when the user goes back. */
 export interface WizardPage {
   readonly id: string;
-  /** `welcome` and `finish` have the picture at the left, `interior` has the header band. */
+  /** `welcome` and `finish` pages have an illustration on the left. `interior` pages have a header. */
   readonly kind?: 'welcome' | 'interior' | 'finish';
   readonly title: string;
   readonly subtitle?: string;
   readonly content: ReactNode;
-  /** Default true. */
+  /** Defaults to true. */
   readonly canNext?: boolean;
   /** Why Next (or Finish) is disabled. */
   readonly nextDisabledReason?: string | undefined;
-  /** Default true, except on the first page. */
+  /** Defaults to true, except on the first page. */
   readonly canBack?: boolean;
   readonly canCancel?: boolean;
-  /** A page that does not apply now; Back and Next step over it. */
+  /** Whether Back and Next skip this page because it does not currently apply. */
   readonly isSkipped?: boolean;
-  /** Called on Next; return false to stay on the page, e.g. to show a message box. */
+  /** Called when Next is pressed. Return false to stay on the page, for example to show a message box. */
   readonly onNext?: () => boolean | undefined;
 }
 
-/** The page that Back or Next leads to, or null at either end. */
+/** Returns the page that Back or Next leads to, or null if there is none. */
 export function neighbourPage(
   pages: readonly WizardPage[],
   currentId: string,

@@ -1,12 +1,12 @@
 import { createContext, type ReactNode, use } from 'react';
 import { Icon } from '../icon/icon.tsx';
 
-/** Whether the page of the wizard around says what is wrong with it. */
+/** Whether the enclosing wizard page should display its validation error. */
 export const ComplaintContext = createContext(true);
 
 /**
- * Why the wizard cannot go on, under the fields of a page; read out when it appears or changes. It waits until the fields
- * were touched or Next was tried: nobody has made a mistake on a page that has just come up.
+ * Shows why the wizard cannot continue, in a live region below the fields. The message appears only after the
+ * user has touched the fields or pressed Next, so that a page never opens with an error.
  */
 export function WizardNote({ reason }: { reason: string | undefined }): ReactNode {
   const isTime = use(ComplaintContext);

@@ -11,18 +11,18 @@ export interface WizardProps {
   readonly title: string;
   readonly icon?: ReactNode;
   readonly pages: readonly WizardPage[];
-  /** The page shown, when the caller controls it; otherwise the wizard starts at the first page. */
+  /** The controlled current page. If omitted, the wizard starts on the first page. */
   readonly pageId?: string;
   readonly onPageChange?: (pageId: string) => void;
   readonly onFinish: () => void;
   readonly onCancel: () => void;
-  /** Text of the last button instead of Finish. */
+  /** A custom label for the Finish button. */
   readonly finishLabel?: string;
-  /** `dialog` (default): modal to the window it is mounted in. `window`: fills the window it is mounted in. */
+  /** `dialog` (the default) opens a modal dialog over the enclosing window. `window` fills that window. */
   readonly presentation?: 'dialog' | 'window';
 }
 
-/** A wizard of the classic kind: Back, Next, Finish, Cancel. Enter is Next, Escape is Cancel. */
+/** A classic Windows wizard. Enter activates Next or Finish, and Escape activates Cancel. */
 export function Wizard(props: WizardProps): ReactNode {
   const wizard = useWizard(props);
   if (props.presentation !== 'window') {
@@ -65,7 +65,7 @@ interface WizardControl {
   readonly canNext: boolean;
   readonly canBack: boolean;
   readonly finishLabel: string | undefined;
-  /** Next was tried on this page, in vain. */
+  /** Whether the user pressed Next on this page while it was disabled. */
   readonly wasTried: boolean;
   readonly next: () => void;
   readonly back: () => void;
@@ -166,7 +166,7 @@ function WizardBody({ wizard }: { wizard: WizardControl }): ReactNode {
 const FIELD =
   'input:not([type=hidden], [readonly], [tabindex="-1"], :disabled), textarea:not([readonly]), select, button[aria-haspopup=listbox], [role=listbox]';
 
-/** Each page that comes up takes the focus: to its own choice, else to its first field, else to its heading. */
+/** When a page opens, focuses its `data-autofocus` element, its first field or its heading, in that order. */
 function useFocusOnPage(
   pageId: string,
   content: RefObject<HTMLElement | null>,

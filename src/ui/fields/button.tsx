@@ -6,22 +6,22 @@ export interface ButtonProps {
   readonly children: ReactNode;
   readonly onPress?: () => void;
   readonly isDisabled?: boolean;
-  /** Why it is disabled; keeps the button in reach of the keyboard so that this can be read. */
+  /** Why the button is disabled. A button with a reason stays focusable so that the reason can be read. */
   readonly reason?: string | undefined;
-  /** It was pressed although it is disabled; only where a reason keeps it in reach. */
+  /** Called when the button is pressed while it is disabled but still focusable. */
   readonly onRefused?: () => void;
-  /** Stays in reach of the keyboard while disabled: for buttons that switch themselves off when pressed. */
+  /** Keeps the button focusable while disabled. Use it for buttons that disable themselves when pressed. */
   readonly keepsFocus?: boolean;
-  /** Drawn with the black frame of the button that Enter presses. */
+  /** Draws the black border that marks the default button. */
   readonly isDefault?: boolean;
   readonly type?: 'button' | 'submit';
-  /** Name when the content is only a picture. */
+  /** The accessible name of an icon-only button. */
   readonly label?: string;
   readonly isPressed?: boolean;
   readonly className?: string;
 }
 
-/** A raised button. */
+/** A classic Windows push button. */
 export function Button(props: ButtonProps): ReactNode {
   const reasonId = useId();
   const isDisabled = props.isDisabled === true;

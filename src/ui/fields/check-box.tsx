@@ -7,11 +7,10 @@ export interface CheckBoxProps {
   readonly isChecked: boolean;
   readonly onChange?: (isChecked: boolean) => void;
   readonly isDisabled?: boolean;
-  /** Why it is disabled, read out with the label and shown as a tooltip. */
+  /** Why the check box is disabled. It is announced with the label and shown as a tooltip. */
   readonly reason?: string | undefined;
 }
 
-/** A box with a tick. */
 export function CheckBox(props: CheckBoxProps): ReactNode {
   const reason = props.isDisabled ? props.reason : undefined;
   return (

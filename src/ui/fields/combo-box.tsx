@@ -9,12 +9,12 @@ import { DropArrow } from './select.tsx';
 
 export interface ComboBoxProps extends FieldProps {
   readonly options: readonly Option[];
-  /** The text, typed or chosen. */
+  /** The text that the user typed or selected. */
   readonly value: string;
   readonly onChange: (value: string) => void;
 }
 
-/** A field of text with a list of proposals; any text is allowed. */
+/** A text field with a drop-down list of suggestions. It accepts any text. */
 export function ComboBox(props: ComboBoxProps): ReactNode {
   return (
     <AriaComboBox

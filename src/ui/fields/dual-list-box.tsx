@@ -6,21 +6,21 @@ import { ListBox } from './list-box.tsx';
 import type { Option } from './options.tsx';
 
 export interface DualListBoxProps {
-  /** Everything there is to choose from, chosen or not. */
+  /** All options, including those already chosen. */
   readonly options: readonly Option[];
-  /** Ids in their order. */
+  /** The IDs of the chosen options, in order. */
   readonly chosenIds: readonly string[];
   readonly onChange: (chosenIds: readonly string[]) => void;
   readonly availableLabel: string;
   readonly chosenLabel: string;
-  /** Shows Move Up and Move Down (preferred owners). */
+  /** Shows the Move Up and Move Down buttons, as used for preferred owners. */
   readonly isOrdered?: boolean;
-  /** Says why something may not be taken out, e.g. a node that owns the group. */
+  /** Returns the reason why an option cannot be removed, for example because the node owns the group. */
   readonly removeBlockedReason?: (id: string) => string | undefined;
   readonly rows?: number;
 }
 
-/** Two lists and Add / Remove between them: possible owners, dependencies, preferred owners. */
+/** Two lists with Add and Remove buttons, used for possible owners, preferred owners and dependencies. */
 export function DualListBox(props: DualListBoxProps): ReactNode {
   const t = useText();
   const [left, setLeft] = useState<readonly string[]>([]);

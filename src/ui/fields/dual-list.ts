@@ -1,4 +1,4 @@
-/** Takes ids to the end of the chosen ones, in the order of the available ones; ids already chosen stay. */
+/** Appends `ids` to the chosen list in the order of `available`, skipping any that are already chosen. */
 export function addChosen(
   chosen: readonly string[],
   available: readonly string[],
@@ -8,13 +8,13 @@ export function addChosen(
   return added.length === 0 ? chosen : [...chosen, ...added];
 }
 
-/** Takes ids away from the chosen ones. */
+/** Removes `ids` from the chosen list. */
 export function removeChosen(chosen: readonly string[], ids: readonly string[]): readonly string[] {
   const kept = chosen.filter((id) => !ids.includes(id));
   return kept.length === chosen.length ? chosen : kept;
 }
 
-/** Moves ids one place up or down as a block; those at the edge stay where they are. */
+/** Moves `ids` up or down by one position. Items already at that end of the list do not move. */
 export function moveChosen(
   chosen: readonly string[],
   ids: readonly string[],

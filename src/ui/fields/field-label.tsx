@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
 import { Label } from 'react-aria-components';
 
-/** The label of a field, ended by a colon as everywhere in Windows. The colon is drawn and not part of the name. */
+/**
+ * A field label with a Windows-style trailing colon. CSS adds the colon, so it is not in the accessible name.
+ */
 export function FieldLabel({ text }: { text: string }): ReactNode {
   return (
     <Label className="c-label" data-ends={endsItself(text) || undefined}>
@@ -10,12 +12,11 @@ export function FieldLabel({ text }: { text: string }): ReactNode {
   );
 }
 
-/** Whether a label has its own sign at the end. */
 export function endsItself(text: string): boolean {
   return /[:?.]$/.test(text);
 }
 
-/** A label without the colon at its end, for building a longer name on it. */
+/** Removes a label's trailing colon so that the label can be used in a longer name. */
 export function bareLabel(text: string): string {
   return text.replace(/:$/, '');
 }

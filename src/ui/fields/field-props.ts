@@ -1,20 +1,22 @@
-/** What every field of the kit has. */
+/** Props shared by all form fields. */
 export interface FieldProps {
   /** The visible label, which is also the accessible name. */
   readonly label: string;
-  /** Help under the field. */
+  /** Help text shown below the field. */
   readonly description?: string | undefined;
-  /** What is wrong with the value; makes the field invalid. */
+  /** A validation message. Setting it marks the field as invalid. */
   readonly error?: string | undefined;
   readonly isDisabled?: boolean;
   readonly isReadOnly?: boolean;
   readonly isRequired?: boolean;
-  /** `top` (default) above the field, `side` in a column at its left, `hidden` for screen readers only. */
+  /**
+   * `top` (the default) is above the field, `side` is to its left, and `hidden` is for screen readers only.
+   */
   readonly labelPlacement?: 'top' | 'side' | 'hidden';
   readonly shouldFocus?: boolean;
 }
 
-/** The part of {@link FieldProps} that react-aria fields take under the same names. */
+/** Converts {@link FieldProps} to the corresponding React Aria props. */
 export function ariaProps(props: FieldProps) {
   return {
     isDisabled: props.isDisabled ?? false,
@@ -24,7 +26,7 @@ export function ariaProps(props: FieldProps) {
   };
 }
 
-/** Class of a field by the place of its label. */
+/** Returns the CSS classes for a field's type and label placement. */
 export function fieldClass(props: FieldProps, kind: string): string {
   return `c-field c-${kind} is-label-${props.labelPlacement ?? 'top'}`;
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { FieldError, Text } from 'react-aria-components';
 import type { FieldProps } from './field-props.ts';
 
-/** Description and error of a react-aria field. */
+/** Renders the description and error message of a React Aria field. */
 export function FieldText({ description, error }: Pick<FieldProps, 'description' | 'error'>): ReactNode {
   return (
     <>

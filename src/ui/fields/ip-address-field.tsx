@@ -5,14 +5,16 @@ import { type FieldProps, fieldClass } from './field-props.ts';
 import { editOctet, joinOctets, type Octets, parseOctets } from './ip-address.ts';
 
 export interface IpAddressFieldProps extends FieldProps {
-  /** `''`, or four parts with three dots, unfinished ones too. Check with `isCompleteIp`. */
+  /** An empty string, or four dot-separated octets that may be blank. Validate it with `isCompleteIp`. */
   readonly value: string;
   readonly onChange?: (value: string) => void;
 }
 
 const INDICES = [0, 1, 2, 3] as const;
 
-/** An address in four parts, as the classic control: a group with one name; a period goes on to the next part. */
+/**
+ * The classic Windows IP address control: a labeled group of four inputs. A period moves to the next octet.
+ */
 export function IpAddressField(props: IpAddressFieldProps): ReactNode {
   const t = useText();
   const ids = { label: useId(), hint: useId(), error: useId() };
@@ -67,7 +69,7 @@ export function IpAddressField(props: IpAddressFieldProps): ReactNode {
               disabled={props.isDisabled}
               readOnly={props.isReadOnly}
               autoComplete="off"
-              // biome-ignore lint/a11y/noAutofocus: only where the page says that work starts here
+              // biome-ignore lint/a11y/noAutofocus: only when the caller requests initial focus
               autoFocus={props.shouldFocus === true && index === 0}
               onChange={(event) => edit(index, event.target.value)}
               onKeyDown={(event) => onKeyDown(index, event)}
@@ -93,7 +95,9 @@ interface Move {
   readonly end: 'start' | 'end' | 'all';
 }
 
-/** Where a key at the edge of a part leads, or null when it stays an ordinary key. */
+/**
+ * Returns the focus change that a key causes between octets, or null if the key needs no special handling.
+ */
 function moveOf(index: number, event: KeyboardEvent<HTMLInputElement>, octets: Octets): Move | null {
   const { selectionStart, selectionEnd, value } = event.currentTarget;
   const isCollapsed = selectionStart === selectionEnd;

@@ -1,37 +1,37 @@
-/** The four parts of an address as typed; a part may be empty while typing. */
+/** The four octets of an IP address as typed. An octet can be empty during editing. */
 export type Octets = readonly [string, string, string, string];
 
 export const NO_OCTETS: Octets = ['', '', '', ''];
 
-/** Splits `10.0.0.1`, also unfinished ones (`10.0..`), into its parts. Anything that is no digit is dropped. */
+/** Splits a complete or partial address (`10.0.0.1`, `10.0..`) into octets, dropping non-digit characters. */
 export function parseOctets(value: string): Octets {
   const parts = value.split('.').map((part) => part.replace(/\D/g, '').slice(0, 3));
   return [parts[0] ?? '', parts[1] ?? '', parts[2] ?? '', parts[3] ?? ''];
 }
 
-/** The value of the field: `''` when nothing is typed, otherwise always with three dots. */
+/** Joins the octets with dots. Returns an empty string if all of them are empty. */
 export function joinOctets(octets: Octets): string {
   return octets.every((part) => part === '') ? '' : octets.join('.');
 }
 
-/** True for four numbers from 0 to 255. */
+/** Whether the value consists of four numbers from 0 to 255. */
 export function isCompleteIp(value: string): boolean {
   const parts = value.split('.');
   return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) <= 255);
 }
 
-/** What typing into one part does. */
+/** The result of editing one octet. */
 export interface OctetEdit {
   readonly octets: Octets;
-  /** Part that gets the focus next, or null to stay. */
+  /** The index of the octet to focus next, or null to leave focus unchanged. */
   readonly focus: number | null;
-  /** The number that was too large and has been set to 255. */
+  /** The out-of-range input that was replaced with 255, if any. */
   readonly rejected: string | null;
 }
 
 /**
- * Applies a new text of the part at `index`. A pasted address spreads over the parts, a period or a third digit
- * goes on to the next part, and more than 255 becomes 255, as the classic control does.
+ * Applies new text to the octet at `index`. As in the Windows control, a pasted address fills several octets,
+ * a period or a third digit advances to the next octet, and values above 255 become 255.
  */
 export function editOctet(octets: Octets, index: number, text: string): OctetEdit {
   const pieces = text.trim().split(/[.\s]+/);

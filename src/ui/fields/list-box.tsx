@@ -9,16 +9,16 @@ export interface ListBoxProps {
   readonly options: readonly Option[];
   readonly selectedIds: readonly string[];
   readonly onSelect: (ids: readonly string[]) => void;
-  /** Default one. */
+  /** Defaults to `single`. */
   readonly selectionMode?: 'single' | 'multiple';
-  /** Double-click or Enter. */
+  /** Called on double-click or Enter. */
   readonly onOpen?: (id: string) => void;
   readonly emptyText?: string;
-  /** Visible rows, default 6. */
+  /** The number of visible rows. Defaults to 6. */
   readonly rows?: number;
 }
 
-/** A sunken list to choose from. */
+/** A classic Windows list box. */
 export function ListBox(props: ListBoxProps): ReactNode {
   const labelId = useId();
   const change = (selection: Selection) => {
@@ -41,7 +41,7 @@ export function ListBox(props: ListBoxProps): ReactNode {
         selectionMode={props.selectionMode ?? 'single'}
         selectionBehavior="replace"
         selectedKeys={props.selectedIds}
-        // A click on what is chosen leaves it chosen, as in Windows.
+        // As in Windows, clicking the selected item does not deselect it.
         disallowEmptySelection={props.selectionMode !== 'multiple'}
         onSelectionChange={change}
         style={{ height: `calc(${props.rows ?? 6} * var(--c-row) + 4px)` }}

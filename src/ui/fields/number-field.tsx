@@ -10,14 +10,14 @@ export interface NumberFieldProps extends FieldProps {
   readonly min?: number;
   readonly max?: number;
   readonly step?: number;
-  /** Said after the field, e.g. "seconds". */
+  /** The unit shown after the field, such as "seconds". */
   readonly unit?: string;
 }
 
-/** The consoles of 2003 write numbers as they are typed. */
+/** Windows Server 2003 consoles do not use thousands separators. */
 const plainNumbers = { useGrouping: false } as const;
 
-/** A number with the small up and down buttons. */
+/** A numeric field with spin buttons. */
 export function NumberField(props: NumberFieldProps): ReactNode {
   return (
     <AriaNumberField
@@ -36,7 +36,7 @@ export function NumberField(props: NumberFieldProps): ReactNode {
       <span className="c-number-row">
         <Group className="c-number">
           <Input className="c-input" />
-          {/* For the mouse alone, as a browser's own are: the field itself is a spin button with the arrow keys. */}
+          {/* These buttons are for the mouse only. Keyboard users press the arrow keys in the field. */}
           <span className="c-spin" aria-hidden="true">
             <Button slot="increment" className="c-spin-button">
               ▴

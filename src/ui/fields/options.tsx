@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { ListBoxItem } from 'react-aria-components';
 
-/** One choice of a list, drop-down or group of radio buttons. */
+/** An option in a list box, drop-down list or radio group. */
 export interface Option {
   readonly id: string;
   readonly label: string;
@@ -10,7 +10,7 @@ export interface Option {
   readonly isDisabled?: boolean;
 }
 
-/** The row of an option in any list of the kit. */
+/** Renders an option in a list box or drop-down list. */
 export function OptionRow({ option }: { option: Option }): ReactNode {
   return (
     <ListBoxItem

@@ -4,13 +4,13 @@ import { ProgressBar as AriaProgressBar, Label } from 'react-aria-components';
 export interface ProgressBarProps {
   readonly label: string;
   readonly isLabelHidden?: boolean;
-  /** 0 to 1, or null when the end is not known. */
+  /** Progress from 0 to 1, or null if it is indeterminate. */
   readonly value: number | null;
-  /** Said instead of per cent, e.g. "Log 3 of 14". */
+  /** Text announced instead of the percentage, such as "Log 3 of 14". */
   readonly valueText?: string;
 }
 
-/** The bar of blue blocks. */
+/** A classic Windows segmented progress bar. */
 export function ProgressBar(props: ProgressBarProps): ReactNode {
   const { value } = props;
   return (

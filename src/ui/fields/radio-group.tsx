@@ -11,7 +11,6 @@ export interface RadioGroupProps extends FieldProps {
   readonly onChange: (id: string) => void;
 }
 
-/** Round buttons of which one is chosen. */
 export function RadioGroup(props: RadioGroupProps): ReactNode {
   return (
     <AriaRadioGroup

@@ -14,7 +14,7 @@ export interface SelectProps extends FieldProps {
   readonly placeholder?: string;
 }
 
-/** A drop-down list to choose one of several. */
+/** A single-selection drop-down list. */
 export function Select(props: SelectProps): ReactNode {
   const t = useText();
   return (
@@ -41,7 +41,7 @@ export function Select(props: SelectProps): ReactNode {
   );
 }
 
-/** The small raised button at the right of a drop-down. */
+/** The arrow button on the right of a drop-down list. */
 export function DropArrow(): ReactNode {
   return (
     <span className="c-drop-arrow" aria-hidden="true">

@@ -9,18 +9,17 @@ export interface TextFieldProps extends FieldProps {
   readonly onChange?: (value: string) => void;
   readonly maxLength?: number;
   readonly placeholder?: string;
-  /** More than one line; Enter then makes a line. */
+  /** A value above 1 creates a multiline field, in which Enter inserts a line break. */
   readonly rows?: number;
-  /** Console type, for paths and commands. */
+  /** Uses a monospace font, for paths and commands. */
   readonly isMono?: boolean;
 }
 
-/** A field of one or more lines of text. */
+/** A single-line or multiline text field. */
 export function TextField(props: TextFieldProps): ReactNode {
   return <TextInput {...props} type="text" />;
 }
 
-/** A field whose text is hidden. */
 export function PasswordField(props: Omit<TextFieldProps, 'rows' | 'isMono'>): ReactNode {
   return <TextInput {...props} type="password" />;
 }
@@ -59,9 +58,9 @@ function TextInput(props: TextFieldProps & { type: 'text' | 'password' }): React
   );
 }
 
-/** A field in which work starts has its text selected, so that typing replaces it. */
+/** Selects the text of an autofocused field so that typing replaces it. */
 function useSelectedAtFirst(input: RefObject<HTMLInputElement | null>, shouldFocus: boolean): void {
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only as it comes up
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs only on mount
   useEffect(() => {
     if (shouldFocus && input.current === document.activeElement) input.current?.select();
   }, []);

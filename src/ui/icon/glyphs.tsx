@@ -57,7 +57,7 @@ const gear = (
   </>
 );
 
-/** The pictures of the kit, all drawn by us on a 16 × 16 grid. */
+/** The icon artwork, created for this project on a 16 × 16 grid. */
 export const glyphs = {
   start: (
     <>
@@ -296,5 +296,4 @@ export const glyphs = {
   down: <path d="M8 13.5 2.5 7.5h3.5v-5h4v5h3.5z" fill="#5b8bd6" stroke={INK} strokeLinejoin="round" />,
 } satisfies Record<string, ReactNode>;
 
-/** Name of a picture. */
 export type IconName = keyof typeof glyphs;

@@ -8,13 +8,13 @@ export type { IconState } from './overlays.tsx';
 export interface IconProps {
   readonly name: IconName;
   readonly state?: IconState | undefined;
-  /** Pixels at the standard text size; scales with it. */
+  /** Size in pixels at the default text size. The icon scales with the text. */
   readonly size?: 16 | 24 | 32 | 48;
-  /** Name for screen readers. Without it the picture is decoration, so say the state in the text beside it. */
+  /** The accessible name. If omitted, the icon is decorative and adjacent text must convey the state. */
   readonly label?: string;
 }
 
-/** One of our own pictures, with a mark for the state. */
+/** An icon with an optional state overlay. */
 export function Icon({ name, state, size = 16, label }: IconProps): ReactNode {
   const rem = `${size / 16}rem`;
   return (

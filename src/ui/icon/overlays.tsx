@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-/** Marks laid over an icon; each has a shape of its own, so colour is never needed to tell them apart. */
+/** State overlays for icons. Each has a distinct shape, so they can be distinguished without color. */
 export const overlays = {
   error: (
     <>
@@ -75,5 +75,5 @@ export const overlays = {
   ),
 } satisfies Record<string, ReactNode>;
 
-/** A state drawn over an icon. */
+/** The name of a state overlay. */
 export type IconState = keyof typeof overlays;

@@ -7,7 +7,7 @@ export interface ConsoleFrameProps {
   readonly children: ReactNode;
 }
 
-/** The usual inside of a console window: menu bar, tool bar, what fills the middle, status bar. */
+/** The standard console layout, with a menu bar, toolbar, main content and status bar. */
 export function ConsoleFrame({ menuBar, toolBar, statusBar, children }: ConsoleFrameProps): ReactNode {
   return (
     <div className="c-console">

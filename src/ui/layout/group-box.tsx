@@ -5,7 +5,7 @@ export interface GroupBoxProps {
   readonly children: ReactNode;
 }
 
-/** An etched frame with its name in the upper line. */
+/** An etched frame with a label in its top border. */
 export function GroupBox({ label, children }: GroupBoxProps): ReactNode {
   return (
     <fieldset className="c-group">

@@ -6,12 +6,12 @@ import { followPointer } from '../window/drag.ts';
 export interface SplitPaneProps {
   readonly first: ReactNode;
   readonly second: ReactNode;
-  /** Names for the divider. */
+  /** The pane names, used in the divider's accessible name. */
   readonly firstLabel?: string;
   readonly secondLabel?: string;
-  /** Share of the first pane, 0 to 1. */
+  /** The initial size of the first pane, as a fraction from 0 to 1. */
   readonly initialShare?: number;
-  /** `row` (default): side by side; on a phone always above each other. */
+  /** `row` (the default) places the panes side by side. On narrow screens, they are always stacked. */
   readonly direction?: 'row' | 'column';
 }
 
@@ -19,7 +19,7 @@ const STEP = 0.04;
 const MIN_SHARE = 0.12;
 const MAX_SHARE = 0.88;
 
-/** Two panes with a divider that the pointer or the arrow keys move. */
+/** Two panes with a divider that can be dragged or moved with the arrow keys. */
 export function SplitPane(props: SplitPaneProps): ReactNode {
   const t = useText();
   const isRow = !useNarrow() && props.direction !== 'column';

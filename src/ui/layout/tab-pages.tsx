@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { type Key, Tab, TabList, TabPanel, Tabs } from 'react-aria-components';
 
-/** One page behind a tab. */
+/** A tab and its page content. */
 export interface PropertyTab {
   readonly id: string;
   readonly label: string;
@@ -9,16 +9,16 @@ export interface PropertyTab {
 }
 
 export interface TabPagesProps {
-  /** Name of the row of tabs. */
+  /** The accessible name of the tab list. */
   readonly label: string;
   readonly tabs: readonly PropertyTab[];
   readonly selectedTab?: string;
   readonly onSelectTab?: (id: string) => void;
-  /** All pages take the room of the largest, so that nothing moves when another tab is chosen. */
+  /** Sizes every page to match the largest, so that the layout does not shift when the user switches tabs. */
   readonly areStacked?: boolean;
 }
 
-/** A row of tabs with the page of the chosen one; the inside of a property sheet, or of a window that is nothing else. */
+/** A tab list and the selected page. Used in property sheets and in windows that consist only of tabs. */
 export function TabPages({
   label,
   tabs,

@@ -3,7 +3,7 @@ import { Separator, Toolbar } from 'react-aria-components';
 import { Button } from '../fields/button.tsx';
 import { Icon, type IconName } from '../icon/icon.tsx';
 
-/** A button with a picture, or a line between such buttons. */
+/** An icon button or a separator. */
 export type ToolBarItem =
   | {
       readonly id: string;
@@ -20,7 +20,7 @@ export interface ToolBarProps {
   readonly items: readonly ToolBarItem[];
 }
 
-/** A row of flat buttons under the menu bar; arrow keys walk along it. */
+/** A row of flat buttons below the menu bar. The arrow keys move focus between them. */
 export function ToolBar({ label, items }: ToolBarProps): ReactNode {
   return (
     <Toolbar className="c-toolbar" aria-label={label}>

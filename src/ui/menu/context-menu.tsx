@@ -4,7 +4,7 @@ import { useContextMenu } from './use-context-menu.tsx';
 
 export interface ContextMenuProps {
   readonly entries: readonly MenuEntry[];
-  /** Name of the menu for screen readers; "Context menu" when missing. */
+  /** The menu's accessible name. Defaults to "Context menu". */
   readonly label?: string;
   readonly children: ReactNode;
   readonly className?: string;

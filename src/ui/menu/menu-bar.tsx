@@ -7,14 +7,14 @@ import { AccessLabel, MenuList } from './menu-list.tsx';
 import type { MenuEntry, MenuItem } from './menu-model.ts';
 
 export interface MenuBarProps {
-  /** The top menus, left to right; each has `children`. */
+  /** The top-level menus, from left to right. Each must have `children`. */
   readonly menus: readonly MenuItem[];
   readonly label?: string;
 }
 
 /**
- * The menu bar of a console window. F10 or Alt + access key opens it from anywhere in its window;
- * arrows walk between menus, open ones too; hovering changes the open menu.
+ * A console's menu bar. F10 or Alt plus an access key activates it from anywhere in the window. The arrow
+ * keys move between menus. While a menu is open, hovering over another one opens that menu instead.
  */
 export function MenuBar({ menus, label }: MenuBarProps): ReactNode {
   const t = useText();
@@ -99,7 +99,7 @@ export function MenuBar({ menus, label }: MenuBarProps): ReactNode {
 
 const NO_ENTRIES: readonly MenuEntry[] = [];
 
-/** Right opens and Left closes a submenu before either walks along the bar. */
+/** Whether the arrow key should open or close a submenu instead of moving along the menu bar. */
 function isInSubmenu(event: KeyboardEvent, step: number): boolean {
   const target = event.target as Element;
   const item = target.closest('[role^="menuitem"]');

@@ -10,11 +10,11 @@ export interface MenuListProps {
   readonly entries: readonly MenuEntry[];
   readonly label: string;
   readonly onClose?: () => void;
-  /** Opened by a key: the first item gets the focus at once. */
+  /** Focuses the first item immediately. Set it when the menu is opened with the keyboard. */
   readonly shouldFocusFirst?: boolean;
 }
 
-/** The drop-down part of every menu: items, lines, submenus, disabled items that say why. */
+/** Renders a menu's items, separators and submenus. Disabled items explain why they are unavailable. */
 export function MenuList({ entries, label, onClose, shouldFocusFirst }: MenuListProps): ReactNode {
   const isNarrow = useNarrow();
   const onKeyDown = (event: KeyboardEvent) => {
@@ -41,8 +41,8 @@ export function MenuList({ entries, label, onClose, shouldFocusFirst }: MenuList
 }
 
 /**
- * A menu that has more entries than there is room for is scrolled: else they would lie over the button that opened it, and
- * take its click. Where all fit nothing is cut off: what is said of an entry may stand out of the menu.
+ * Enables scrolling only if the entries do not fit. Overflowing entries would cover the trigger button and
+ * intercept its click. A menu that fits is not clipped, so its tooltips can extend beyond it.
  */
 function scrollUnlessAllFit(box: HTMLElement | null): (() => void) | undefined {
   if (box === null) return undefined;
@@ -104,7 +104,7 @@ function Item({ item, hasSubmenu = false }: { item: MenuItem; hasSubmenu?: boole
         if (!blocked) item.onAction?.();
       }}
       shouldCloseOnSelect={!blocked}
-      // A disabled item stays reachable so that its reason can be read; hence not RAC's isDisabled.
+      // Avoid React Aria's isDisabled, because a disabled item must stay focusable for its reason to be read.
       render={(props) => {
         const domProps = props as React.JSX.IntrinsicElements['div'];
         return (
@@ -125,7 +125,7 @@ function Item({ item, hasSubmenu = false }: { item: MenuItem; hasSubmenu?: boole
       <Text slot="label" className="c-menu-label">
         <AccessLabel label={item.label} accessKey={item.accessKey} />
       </Text>
-      {/* Shortcut and reason are drawn by the style sheet: as text they would be part of what is seen but not of the name. */}
+      {/* CSS draws the shortcut and reason, so that the visible text matches the accessible name. */}
       <span className="c-menu-shortcut" data-keys={item.shortcut} />
       <span className="c-menu-arrow" aria-hidden="true">
         {hasSubmenu ? '▸' : ''}

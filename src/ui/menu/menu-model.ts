@@ -1,26 +1,25 @@
 import type { ReactNode } from 'react';
 
-/** One command or submenu, shared by menu bar, context menu and Start menu. */
+/** A command or submenu in a menu bar, context menu or Start menu. */
 export interface MenuItem {
   readonly id: string;
   readonly label: string;
-  /** The letter that is underlined and chooses the item; it should occur in the label. */
+  /** The underlined letter that activates the item. It should appear in the label. */
   readonly accessKey?: string;
   readonly isDisabled?: boolean;
-  /** Why the item is disabled, in the product's terms; read out and shown as a tooltip. */
+  /** Why the item is disabled, in the real product's terms. It is announced and shown as a tooltip. */
   readonly reason?: string;
   readonly children?: readonly MenuEntry[];
-  /** Shows a check mark; the item then counts as a switch. */
+  /** Whether a check mark is shown. Setting it to either value makes the item checkable. */
   readonly isChecked?: boolean;
-  /** Drawn bold: what double-click does. */
+  /** Displays the item in bold to mark it as the double-click action. */
   readonly isDefault?: boolean;
   readonly icon?: ReactNode;
-  /** Shown at the right, e.g. `F5`; only a hint, the key itself is handled elsewhere. */
+  /** The shortcut shown on the right, such as `F5`. The key itself must be handled separately. */
   readonly shortcut?: string;
   readonly onAction?: () => void;
 }
 
-/** A line between groups of items. */
 export interface MenuSeparator {
   readonly id: string;
   readonly kind: 'separator';
@@ -28,12 +27,11 @@ export interface MenuSeparator {
 
 export type MenuEntry = MenuItem | MenuSeparator;
 
-/** Tells a line from an item. */
 export function isSeparator(entry: MenuEntry): entry is MenuSeparator {
   return 'kind' in entry;
 }
 
-/** The enabled item of a menu that a typed letter stands for. */
+/** Finds the enabled menu item that has the given access key. */
 export function itemForAccessKey(entries: readonly MenuEntry[], letter: string): MenuItem | undefined {
   const wanted = letter.toLowerCase();
   for (const entry of entries) {
@@ -43,7 +41,9 @@ export function itemForAccessKey(entries: readonly MenuEntry[], letter: string):
   return undefined;
 }
 
-/** Splits a label at its access key: `['', 'F', 'ile']`. Without one, everything is the head. */
+/**
+ * Splits a label around its access key, as in `['', 'F', 'ile']`. With no match, returns `[label, '', '']`.
+ */
 export function splitLabel(label: string, accessKey: string | undefined): readonly [string, string, string] {
   const at = accessKey ? label.toLowerCase().indexOf(accessKey.toLowerCase()) : -1;
   if (at < 0) return [label, '', ''];

@@ -8,11 +8,11 @@ import type { MenuEntry } from './menu-model.ts';
 
 export interface StartMenuProps {
   readonly entries: readonly MenuEntry[];
-  /** Name of the machine, drawn up the side band. */
+  /** The computer name, shown vertically in the side banner. */
   readonly machineName: string;
 }
 
-/** The Start button and its menu with submenus. */
+/** The Start button and Start menu. */
 export function StartMenu({ entries, machineName }: StartMenuProps): ReactNode {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
@@ -35,8 +35,8 @@ export function StartMenu({ entries, machineName }: StartMenuProps): ReactNode {
 }
 
 /**
- * Closes the menu when a pointer goes down outside of it, and lets the click do what it hit: the menu is not modal. The
- * button would open it again at once with the press that closes it; true is kept as long as that press lasts.
+ * Closes the non-modal menu on an outside press without blocking the click. If the press is on the Start
+ * button, the returned ref stays true until release, so that the same press does not reopen the menu.
  */
 function useClosedByPointer(
   button: RefObject<HTMLButtonElement | null>,
@@ -53,7 +53,7 @@ function useClosedByPointer(
     const onPointerDown = ({ target, pointerType }: PointerEvent) => {
       if (!(target instanceof Element) || target.closest('.c-popover') !== null) return;
       const isButton = button.current?.contains(target) === true;
-      if (isButton && pointerType === 'touch') return; // a touch counts when it ends
+      if (isButton && pointerType === 'touch') return; // Touch presses are handled on release.
       stayClosed.current = isButton;
       document.addEventListener('pointerup', () => (stayClosed.current = false), { once: true });
       latest.current();

@@ -16,7 +16,7 @@ import type { MenuEntry } from './menu-model.ts';
 const LONG_PRESS_MS = 500;
 const LONG_PRESS_SLOP_PX = 10;
 
-/** What {@link useContextMenu} hands back: spread `props` on the element, render `menu` beside it. */
+/** Spread `props` on the target element and render `menu` next to it. */
 export interface ContextMenuHandle {
   readonly props: HTMLAttributes<HTMLElement>;
   readonly menu: ReactNode;
@@ -30,8 +30,8 @@ interface OpenMenu {
 }
 
 /**
- * Right click, Shift+F10, the menu key and long press, all in one.
- * `entriesFor` gets the element under the pointer or in focus; an empty list opens nothing.
+ * Opens a context menu on right-click, Shift+F10, the Menu key or a long press. `entriesFor` receives the
+ * clicked or focused element. If it returns an empty list, no menu opens.
  */
 export function useContextMenu(
   entriesFor: (target: Element) => readonly MenuEntry[],

@@ -7,7 +7,7 @@ export interface DesktopPopoverProps extends Omit<PopoverProps, 'className' | 'b
   readonly className?: string;
 }
 
-/** What a menu or a drop-down list opens in. It never leaves the desktop that it belongs to, as no window of a real one can. */
+/** A popover for menus and drop-down lists that stays within the bounds of its simulated desktop. */
 export function DesktopPopover({ className, ...props }: DesktopPopoverProps): ReactNode {
   const desktop = use(DesktopContext);
   return (

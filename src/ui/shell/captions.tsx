@@ -1,13 +1,16 @@
 import type { ReactNode } from 'react';
 import { useText } from '../use-text.ts';
 
-/** One caption of a sound. */
+/** A caption for a sound effect. */
 export interface Caption {
   readonly id: string;
   readonly text: string;
 }
 
-/** The captions of what can be heard just now, newest last. Not a live region: the events themselves are announced. */
+/**
+ * Shows captions for current sounds, newest last. It is not a live region, because the events are announced
+ * separately.
+ */
 export function Captions({ captions }: { captions: readonly Caption[] }): ReactNode {
   const t = useText();
   if (captions.length === 0) return null;

@@ -4,17 +4,17 @@ import { ToneSign } from './tone.tsx';
 
 export interface CardProps {
   readonly title?: string;
-  /** Level of the heading, default 3. */
+  /** Defaults to 3. */
   readonly headingLevel?: 2 | 3 | 4;
   readonly tone?: Tone;
-  /** Right of the title, e.g. a time. */
+  /** Content to the right of the title, such as a timestamp. */
   readonly aside?: ReactNode;
   readonly children?: ReactNode;
-  /** Element, default `article`. */
+  /** The HTML element to render. Defaults to `article`. */
   readonly as?: 'article' | 'section' | 'div' | 'li';
 }
 
-/** A panel of the shell: pager message, objective list, level. */
+/** A panel in the application shell, used for pager messages, objective lists and levels. */
 export function Card(props: CardProps): ReactNode {
   const { as: Element = 'article', tone = 'neutral' } = props;
   const Heading = `h${props.headingLevel ?? 3}` as const;

@@ -1,10 +1,9 @@
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 
-/** One segment. */
 export interface Segment<Id extends string> {
   readonly id: Id;
   readonly label: string;
-  /** Drawn instead of the label, which then is the accessible name. */
+  /** Content to display instead of the label. The label is then used as the accessible name. */
   readonly content?: ReactNode;
   readonly isDisabled?: boolean;
 }
@@ -16,7 +15,7 @@ export interface SegmentedControlProps<Id extends string> {
   readonly onChange: (id: Id) => void;
 }
 
-/** One of a few, side by side (pace, language, theme): a radio group; arrows choose. */
+/** A horizontal radio group for settings such as speed or theme. The arrow keys change the selection. */
 export function SegmentedControl<Id extends string>(props: SegmentedControlProps<Id>): ReactNode {
   const buttons = useRef(new Map<string, HTMLButtonElement>());
   const usable = props.segments.filter((segment) => segment.isDisabled !== true);

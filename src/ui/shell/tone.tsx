@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-/** What a value means for the trainee. Each tone has a shape besides its colour. */
+/** A semantic status style. Each colored tone also has a distinct shape. */
 export type Tone = 'neutral' | 'good' | 'warning' | 'alarm' | 'accent';
 
 const SIGNS: Readonly<Record<Tone, string>> = {
@@ -11,7 +11,7 @@ const SIGNS: Readonly<Record<Tone, string>> = {
   accent: '■',
 };
 
-/** The shape of a tone; decoration, since the words beside it say the same. */
+/** Shows the shape for a tone. It is decorative, because the adjacent text conveys the same information. */
 export function ToneSign({ tone }: { tone: Tone }): ReactNode {
   const sign = SIGNS[tone];
   if (sign === '') return null;

@@ -1,16 +1,15 @@
-/** How the shell looks; `system` follows the operating system. */
+/** The shell's color theme. `system` follows the operating system setting. */
 export type ThemeChoice = 'system' | 'dark' | 'light';
 
-/** What the trainee can set about the look. */
+/** The trainee's appearance settings. */
 export interface Appearance {
   readonly theme: ThemeChoice;
   readonly contrast: 'system' | 'high';
   readonly motion: 'system' | 'reduced';
-  /** Factor of the text size, e.g. 1.25. */
+  /** The text size multiplier, such as 1.25. */
   readonly textScale: number;
 }
 
-/** The look of a first visit. */
 export const defaultAppearance: Appearance = {
   theme: 'system',
   contrast: 'system',
@@ -18,7 +17,7 @@ export const defaultAppearance: Appearance = {
   textScale: 1,
 };
 
-/** Writes the look to the document element, where the style sheets read it. */
+/** Applies the settings to the root element, where the style sheets read them. */
 export function applyAppearance(appearance: Appearance, root: HTMLElement = document.documentElement): void {
   setOrRemove(root, 'data-theme', appearance.theme);
   setOrRemove(root, 'data-contrast', appearance.contrast);
@@ -26,7 +25,7 @@ export function applyAppearance(appearance: Appearance, root: HTMLElement = docu
   root.style.fontSize = appearance.textScale === 1 ? '' : `${appearance.textScale * 100}%`;
 }
 
-/** True when motion shall be reduced, by our setting or the system's. */
+/** Whether reduced motion is enabled in the game or in the operating system. */
 export function isMotionReduced(root: HTMLElement = document.documentElement): boolean {
   return root.dataset.motion === 'reduced' || matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -1,4 +1,4 @@
 import { createContext } from 'react';
 
-/** The desktop around, with its taskbar: what pops up stays on it. Null outside one. */
+/** The enclosing desktop element, including its taskbar, which bounds popovers. Null outside a desktop. */
 export const DesktopContext = createContext<HTMLElement | null>(null);

@@ -8,20 +8,20 @@ import type { WindowHelp } from './title-bar.tsx';
 import type { WindowManager } from './use-window-manager.ts';
 import { Window } from './window.tsx';
 
-/** A program's window: what to draw when its id is open in the manager. */
+/** Describes the window to render when the window manager opens this ID. */
 export interface WindowDefinition {
   readonly id: string;
   readonly title: string;
   readonly icon?: ReactNode;
   readonly content: ReactNode;
   readonly help?: WindowHelp | undefined;
-  /** Default true; false for programs of a fixed size. */
+  /** Defaults to true. */
   readonly isResizable?: boolean;
-  /** Asked before closing; return false to keep the window open (and ask the user). */
+  /** Called before the window closes. Return false to keep it open, for example to ask for confirmation. */
   readonly canClose?: () => boolean;
 }
 
-/** A program or thing on the desktop, opened by double-click or Enter. */
+/** A desktop shortcut, opened by double-clicking or pressing Enter. */
 export interface DesktopIcon {
   readonly id: string;
   readonly label: string;
@@ -31,19 +31,21 @@ export interface DesktopIcon {
 
 export interface DesktopProps {
   readonly manager: WindowManager;
-  /** Name of the machine, e.g. `NODE1`. */
+  /** The computer name, such as `NODE1`. */
   readonly label: string;
   readonly windows: readonly WindowDefinition[];
   readonly startMenu: readonly MenuEntry[];
   readonly icons?: readonly DesktopIcon[];
-  /** Right end of the taskbar. */
+  /** Shown at the right end of the taskbar. */
   readonly clock?: ReactNode;
 }
 
-/** Below this width (CSS pixels) windows are full-screen sheets. */
+/** Below this desktop width, in CSS pixels, windows fill the screen. */
 export const COMPACT_WIDTH_PX = 700;
 
-/** The desktop of one simulated machine: icons, windows, taskbar. F6 and Shift+F6 go from window to window. */
+/**
+ * A simulated computer's desktop, with icons, windows and a taskbar. F6 and Shift+F6 cycle through windows.
+ */
 export function Desktop(props: DesktopProps): ReactNode {
   const { manager } = props;
   const { state, actions } = manager;
@@ -58,7 +60,8 @@ export function Desktop(props: DesktopProps): ReactNode {
   const byId = new Map(props.windows.map((definition) => [definition.id, definition]));
   const onClose = (id: string) => {
     if (byId.get(id)?.canClose?.() === false) return;
-    // No other window would take the focus over, and the keyboard would begin at the top of the page.
+    // If no other window can receive focus, focus the taskbar so that tabbing does not restart at the top of
+    // the page.
     if (state.stack.every((other) => other.id === id || other.mode === 'minimised'))
       area?.querySelector<HTMLElement>('.c-taskbar button')?.focus({ preventScroll: true });
     actions.close(id);
@@ -165,7 +168,7 @@ function DesktopIcons({ icons, label }: { icons: readonly DesktopIcon[]; label: 
               if (event.key === 'Enter') icon.onOpen();
             }}
             onClick={(event) => {
-              // Screen readers and touch have no double-click: their click opens at once.
+              // Screen reader and touch users cannot double-click, so a single click opens the icon.
               const { detail } = event;
               const { pointerType } = event.nativeEvent as globalThis.PointerEvent;
               if (detail === 0 || pointerType === 'touch') icon.onOpen();

@@ -1,6 +1,8 @@
 import type { PointerEvent as ReactPointerEvent } from 'react';
 
-/** Follows a pointer until it is let go; `onStep` gets the way since the last call, in CSS pixels. */
+/**
+ * Tracks a pointer until it is released. `onStep` receives the movement since its last call, in CSS pixels.
+ */
 export function followPointer(event: ReactPointerEvent, onStep: (dx: number, dy: number) => void): void {
   if (event.button !== 0) return;
   const target = event.currentTarget;

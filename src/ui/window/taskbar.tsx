@@ -4,7 +4,7 @@ import { StartMenu } from '../menu/start-menu.tsx';
 import { useText } from '../use-text.ts';
 import type { WindowActions } from './use-window-manager.ts';
 
-/** A running window, as the taskbar shows it. */
+/** The data for an open window's taskbar button. */
 export interface TaskbarWindow {
   readonly id: string;
   readonly title: string;
@@ -20,7 +20,7 @@ export interface TaskbarProps {
   readonly clock?: ReactNode;
 }
 
-/** The bar at the foot of a desktop: Start, a button for each window, clock. */
+/** The taskbar, with the Start button, a button for each open window and the clock. */
 export function Taskbar({ machineName, startMenu, windows, actions, clock }: TaskbarProps): ReactNode {
   const t = useText();
   return (

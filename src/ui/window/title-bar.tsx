@@ -5,7 +5,7 @@ import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 import { useText } from '../use-text.ts';
 import { followPointer } from './drag.ts';
 
-/** The help of a window: a button in its title bar, and F1. */
+/** A window's help action, triggered by a title bar button or F1. */
 export interface WindowHelp {
   readonly label: string;
   readonly onPress: () => void;
@@ -37,8 +37,8 @@ const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
 };
 
 /**
- * Title bar: drag to move, double-click to maximise, arrows to move, Shift + arrows to resize,
- * Enter or Alt+Space for the window menu.
+ * A window's title bar. Dragging or the arrow keys move the window, Shift with the arrow keys resizes it, and
+ * a double-click maximizes it. Enter or Alt+Space opens the window menu.
  */
 export function TitleBar(props: TitleBarProps): ReactNode {
   const t = useText();
@@ -48,7 +48,7 @@ export function TitleBar(props: TitleBarProps): ReactNode {
   const hintId = useId();
   const enterMode = (next: Mode) => {
     setMode(next);
-    // The menu gives focus back when it closes; only then can the grip take it.
+    // The menu restores focus when it closes, so wait one frame before focusing the title bar.
     requestAnimationFrame(() => grip.current?.focus());
   };
   const systemMenu = useContextMenu(
@@ -76,7 +76,7 @@ export function TitleBar(props: TitleBarProps): ReactNode {
     if (props.isMovable && !isMaximised) followPointer(event, props.onMove);
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the pointer; the grip inside has the same menu
+    // biome-ignore lint/a11y/noStaticElementInteractions: the inner button provides keyboard access
     <div className="c-titlebar" onContextMenu={systemMenu.props.onContextMenu}>
       <button
         type="button"

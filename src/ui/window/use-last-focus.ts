@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useRef } from 'react';
 
 /**
- * Remembers what had the focus last in a frame (not in the dialogs beside it) and gives it back:
- * a menu that led to a dialog is gone when the dialog closes, the row it belonged to is not.
- * Before anything has had it, it goes to what is marked `data-first-focus`, or to the frame.
+ * Returns a function that restores focus to the last focused element in a window, excluding its dialogs. For
+ * example, when a dialog opened from a row's context menu closes, focus returns to the row. The fallback is
+ * the `data-first-focus` element, and then the window itself.
  */
 export function useLastFocus(element: HTMLElement | null): () => void {
   const last = useRef<HTMLElement | null>(null);

@@ -1,13 +1,13 @@
 import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 
-/** The dialogs that a window or dialog waits for, the topmost last. */
+/** The modal dialogs that block a window or dialog, with the topmost last. */
 export interface Modals {
   readonly ids: readonly string[];
-  /** Says that a dialog is open; returns the function that ends it. */
+  /** Registers an open dialog and returns a function that unregisters it. */
   readonly hold: (id: string) => () => void;
 }
 
-/** Keeps the order in which dialogs were opened over one owner. */
+/** Tracks one owner's modal dialogs in the order in which they were opened. */
 export function useModals(): Modals {
   const [ids, setIds] = useState<readonly string[]>([]);
   const hold = useCallback((id: string) => {
@@ -35,7 +35,7 @@ function subscribeToPage(listener: () => void): () => void {
   return () => pageListeners.delete(listener);
 }
 
-/** The dialogs that belong to no window, such as those before anybody is logged on: the page is their owner. */
+/** Returns the modal stack for dialogs that have no owner window, such as those shown before logon. */
 export function usePageModals(): Modals {
   const ids = useSyncExternalStore(
     subscribeToPage,
@@ -45,7 +45,7 @@ export function usePageModals(): Modals {
   return useMemo(() => ({ ids, hold: holdPage }), [ids]);
 }
 
-/** Whether another dialog of the same owner lies over this one. A dialog that has only just come lies on top. */
+/** Whether another dialog with the same owner is above this one. A dialog not yet registered is on top. */
 export function isCovered(ids: readonly string[], id: string): boolean {
   return ids.includes(id) && ids.at(-1) !== id;
 }

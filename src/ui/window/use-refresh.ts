@@ -1,16 +1,16 @@
 import { useCallback } from 'react';
 import { useWindowElement } from './window-context.ts';
 
-/** Lists and trees of a window, whose rows are always those of this instant. */
+/** Selects a window's lists and trees. */
 const LISTS = '.c-list-scroll, .c-tree, .c-lines, .c-listbox';
 
-/** Draws the lists of a window anew: nothing in them is old, and one sees that Refresh was heard. */
+/** Flashes a window's lists as visual feedback for Refresh. Their content is always up to date. */
 export function redrawLists(window: Element | null): void {
   for (const list of window?.querySelectorAll(LISTS) ?? [])
     list.animate([{ opacity: 0 }, { opacity: 1 }], { duration: 150 });
 }
 
-/** What Refresh in the menus of a window does; F5 does the same. */
+/** Returns the handler for a window's Refresh command (F5). */
 export function useRefresh(): () => void {
   const window = useWindowElement();
   return useCallback(() => redrawLists(window), [window]);

@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react';
 import { useWindowElement } from './window-context.ts';
 
-/** What keys do anywhere in a window; `key` is a name such as `F3`, `Shift+F3`, `Control+f`. */
+/** Keyboard shortcuts for a window. `key` is a name such as `F3`, `Shift+F3` or `Control+f`. */
 export type WindowKeys = readonly { readonly key: string; readonly onPress: () => void }[];
 
 /**
- * Keys of a console's whole window, as the shortcuts in its menus promise them. A dialog over the window keeps them off.
- * While a menu closes the focus is nowhere for a moment: such keys go to the window on top.
+ * Registers shortcuts for the enclosing window. They are ignored inside its dialogs. Nothing has focus for a
+ * moment while a menu closes, so keys pressed then go to the active window.
  */
 export function useWindowKeys(keys: WindowKeys): void {
   const windowElement = useWindowElement();

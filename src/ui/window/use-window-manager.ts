@@ -8,13 +8,13 @@ import {
   type WindowsState,
 } from './window-reducer.ts';
 
-/** Everything one can do to the windows of a desktop. The functions never change identity. */
+/** Operations on a desktop's windows. The function references are stable across renders. */
 export interface WindowActions {
-  /** Opens a window, or brings it to the front when it is open already. */
+  /** Opens a window, or brings it to the front if it is already open. */
   open(id: string, options: OpenOptions): void;
   close(id: string): void;
   activate(id: string): void;
-  /** No window active, e.g. because the desktop itself was clicked. */
+  /** Deactivates the active window, for example when the user clicks the desktop. */
   deactivate(): void;
   minimise(id: string): void;
   toggleMaximise(id: string): void;
@@ -24,15 +24,17 @@ export interface WindowActions {
   setBounds(width: number, height: number): void;
 }
 
-/** The windows of one desktop and what can be done to them. */
 export interface WindowManager {
   readonly state: WindowsState;
   readonly actions: WindowActions;
-  /** Ids of open windows in the order of opening. */
+  /** The IDs of the open windows, in the order in which they were opened. */
   readonly openIds: readonly string[];
 }
 
-/** Holds the windows of one desktop. Keep it above the desktop when windows shall survive its unmounting. */
+/**
+ * Manages a desktop's windows. Call it in a parent component if the windows must survive unmounting the
+ * desktop.
+ */
 export function useWindowManager(initial: WindowsState = noWindows): WindowManager {
   const [state, dispatch] = useReducer(reduceWindows, initial);
   const actions = useMemo<WindowActions>(
@@ -53,7 +55,6 @@ export function useWindowManager(initial: WindowsState = noWindows): WindowManag
   return { state, actions, openIds: state.opened };
 }
 
-/** The state of one window, if it is open. */
 export function windowOf(manager: WindowManager, id: string): WindowState | undefined {
   return manager.state.stack.find((entry) => entry.id === id);
 }

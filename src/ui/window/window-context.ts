@@ -1,15 +1,15 @@
 import { createContext, useContext, useEffect } from 'react';
 import type { Modals } from './use-modals.ts';
 
-/** What a window offers to what is inside it. */
+/** The state and functions that a window provides to its content. */
 export interface WindowContextValue {
-  /** The window's frame; keys of the menu bar are listened for here. */
+  /** The window's root element, on which the menu bar listens for keys. */
   readonly element: HTMLElement | null;
-  /** Where dialogs owned by this window are drawn. */
+  /** The portal container for dialogs that this window owns. */
   readonly dialogHost: HTMLElement | null;
-  /** The dialogs that are open over it. They make it inert, and each of them those below. */
+  /** The window's open dialogs. Each one makes the window and the dialogs below it inert. */
   readonly modals: Modals;
-  /** Gives focus back to what had it last in this window, its dialogs left aside. */
+  /** Restores focus to the last focused element in this window, excluding its dialogs. */
   readonly focusLast: () => void;
   readonly isCompact: boolean;
   readonly setTitle: (title: string | null) => void;
@@ -18,12 +18,12 @@ export interface WindowContextValue {
 
 export const WindowContext = createContext<WindowContextValue | null>(null);
 
-/** The frame of the surrounding window, or null outside one. */
+/** Returns the enclosing window's root element, or null outside a window. */
 export function useWindowElement(): HTMLElement | null {
   return useContext(WindowContext)?.element ?? null;
 }
 
-/** Replaces the title of the surrounding window, e.g. `Cluster Administrator - [MAILCLUS]`. */
+/** Sets the title of the enclosing window, such as `Cluster Administrator - [MAILCLUS]`. */
 export function useWindowTitle(title: string): void {
   const setTitle = useContext(WindowContext)?.setTitle;
   useEffect(() => {
@@ -32,7 +32,7 @@ export function useWindowTitle(title: string): void {
   }, [setTitle, title]);
 }
 
-/** Closes the surrounding window (File ▸ Exit); does nothing outside one. */
+/** Returns a function that closes the enclosing window (File ▸ Exit). It does nothing outside a window. */
 export function useCloseWindow(): () => void {
   return useContext(WindowContext)?.close ?? NOTHING;
 }

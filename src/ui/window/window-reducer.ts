@@ -1,4 +1,4 @@
-/** A place on the desktop, in CSS pixels from its top left corner. */
+/** A window's bounds, in CSS pixels from the top-left corner of the desktop. */
 export interface WindowRect {
   readonly x: number;
   readonly y: number;
@@ -8,14 +8,13 @@ export interface WindowRect {
 
 export type WindowMode = 'normal' | 'maximised' | 'minimised';
 
-/** What the desktop knows of one open window. */
 export interface WindowState {
   readonly id: string;
   readonly rect: WindowRect;
   readonly minWidth: number;
   readonly minHeight: number;
   readonly mode: WindowMode;
-  /** What taking it from the taskbar brings back. */
+  /** The mode to return to when the window is restored from the taskbar. */
   readonly modeBeforeMinimise: 'normal' | 'maximised';
 }
 
@@ -25,17 +24,17 @@ interface Bounds {
   readonly height: number;
 }
 
-/** All open windows, the lowest first; the active one, if any, is the topmost that is not minimised. */
+/** The state of all open windows. The active window, if any, is the topmost one that is not minimized. */
 export interface WindowsState {
-  /** Order of opening, for the taskbar. */
+  /** Window IDs in the order in which they were opened, for the taskbar. */
   readonly opened: readonly string[];
-  /** Lowest to topmost. */
+  /** Windows in z-order, from back to front. */
   readonly stack: readonly WindowState[];
   readonly activeId: string | null;
   readonly bounds: Bounds;
 }
 
-/** Which edges a resize moves; a corner is two edges. */
+/** The edges that a resize moves. Dragging a corner moves two edges. */
 export interface ResizeEdges {
   readonly horizontal: 'left' | 'right' | null;
   readonly vertical: 'top' | 'bottom' | null;
@@ -69,7 +68,7 @@ export type WindowsAction =
   | { readonly type: 'cycle'; readonly step: 1 | -1 }
   | { readonly type: 'bounds'; readonly width: number; readonly height: number };
 
-/** A desktop without windows. Bounds are set by the first measurement. */
+/** A desktop with no open windows. The bounds are placeholders until the desktop is measured. */
 export const noWindows: WindowsState = {
   opened: [],
   stack: [],
@@ -77,11 +76,11 @@ export const noWindows: WindowsState = {
   bounds: { width: 1024, height: 700 },
 };
 
-/** At least this much of a title bar stays on the desktop, so that a window can be taken hold of again. */
+/** At least this much of a title bar stays on the desktop, so that the user can drag the window back. */
 const GRIP_LEFT_PX = 64;
 const TITLE_HEIGHT_PX = 28;
 const CASCADE_PX = 28;
-/** Where there is room, the first window leaves the icons of the desktop free. */
+/** If space allows, the first window opens this far from the left so that the desktop icons stay visible. */
 const ICONS_PX = 136;
 const CASCADE_STEPS = 6;
 
@@ -141,7 +140,9 @@ const handlers: Handlers = {
   },
 };
 
-/** The next state of the desktop; pure, so that every rule of moving and stacking can be tested. */
+/**
+ * Returns the next window state. The reducer is pure so that the movement and stacking rules are testable.
+ */
 export function reduceWindows(state: WindowsState, action: WindowsAction): WindowsState {
   const handler = handlers[action.type] as (s: WindowsState, a: WindowsAction) => WindowsState;
   return handler(state, action);
@@ -191,7 +192,7 @@ function keepReachable(rect: WindowRect, bounds: Bounds): WindowRect {
   return x === rect.x && y === rect.y ? rect : { ...rect, x, y };
 }
 
-/** The edges that are dragged move; the opposite ones stay, and the title bar stays in reach. */
+/** Moves the dragged edges while keeping the opposite edges fixed and the title bar reachable. */
 function resized(entry: WindowState, edges: ResizeEdges, dx: number, dy: number, bounds: Bounds): WindowRect {
   const { rect, minWidth, minHeight } = entry;
   const right = rect.x + rect.width;

@@ -17,14 +17,13 @@ import type { WindowActions } from './use-window-manager.ts';
 import { WindowContext, type WindowContextValue } from './window-context.ts';
 import type { ResizeEdges, WindowState } from './window-reducer.ts';
 
-/** Props of {@link Window}; a desktop fills them in. */
 export interface WindowProps {
   readonly window: WindowState;
   readonly title: string;
   readonly icon?: ReactNode;
   readonly help?: WindowHelp | undefined;
   readonly isActive: boolean;
-  /** Fills the desktop, as on phones. */
+  /** Whether the window fills the desktop, as it does on phones. */
   readonly isCompact: boolean;
   readonly isResizable: boolean;
   readonly zIndex: number;
@@ -34,7 +33,7 @@ export interface WindowProps {
   readonly children: ReactNode;
 }
 
-/** One movable window. It is a non-modal dialog named by its title. */
+/** A movable window, exposed to assistive technology as a non-modal dialog named by its title. */
 export function Window(props: WindowProps): ReactNode {
   const { window: state, actions, isActive, isCompact, onTitle, onClose } = props;
   const { id } = state;
@@ -65,7 +64,7 @@ export function Window(props: WindowProps): ReactNode {
   return (
     <section
       ref={setElement}
-      // A window that waits for its dialog looks inactive, as it is.
+      // A window that is blocked by a modal dialog is drawn as inactive.
       className={classNames('c-window', isActive && !isWaiting && 'is-active', isMaximised && 'is-maximised')}
       role="dialog"
       aria-labelledby={titleId}
@@ -75,7 +74,7 @@ export function Window(props: WindowProps): ReactNode {
       onPointerDownCapture={() => !isActive && actions.activate(id)}
       onFocusCapture={() => !isActive && actions.activate(id)}
       onKeyDown={onKeyDown}
-      // On its way down: the window's dialogs keep their keys to themselves.
+      // Use the capture phase, because dialogs stop key events from bubbling.
       onKeyDownCapture={(event) => event.key === 'F1' && askForHelp(event, props.help)}
     >
       <WindowContext value={context}>
@@ -141,7 +140,7 @@ function menuPlace(element: HTMLElement) {
   return { bubbles: true, cancelable: true, clientX: box.left + 4, clientY: box.top + 28 };
 }
 
-/** Brings focus into a window that becomes active, back to where it was, without stealing it from inside. */
+/** Restores focus to a window when it becomes active, unless focus is already inside it. */
 function useFocusWhenActive(element: HTMLElement | null, isActive: boolean, focusLast: () => void): void {
   useEffect(() => {
     if (element === null || !isActive || element.contains(document.activeElement)) return;

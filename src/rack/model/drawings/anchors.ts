@@ -1,10 +1,10 @@
 import type { ArtSide } from '../art-types.ts';
 import type { Drawing } from './svg.ts';
 
-/** The id of a shape that only marks a place; it is not painted. */
+/** Matches the ID of an anchor, which is an invisible shape that marks a position. */
 const ANCHOR = /^(port|led|label|slot|hit)-(.+)$/;
 
-/** Reads the anchors out of a drawing: shapes whose id begins with `port-`, `led-`, `label-`, `slot-` or `hit-`. */
+/** Extracts the shapes whose IDs start with `port-`, `led-`, `label-`, `slot-` or `hit-`. */
 export function anchorsOf({ shapes }: Drawing): ArtSide {
   const side: { [K in keyof ArtSide]: Record<string, ArtSide[K][string]> } = {
     ports: {},

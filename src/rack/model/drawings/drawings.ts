@@ -17,15 +17,15 @@ import {
 } from './storage-power.ts';
 import { type Drawing, svgOf } from './svg.ts';
 
-/** How the two sides of a device are drawn. */
+/** The functions that draw the front and rear of a device model. */
 interface DrawnModel {
   readonly units: number;
   readonly front: () => Drawing;
-  /** Given the name of the socket in each slot, empty for none. */
+  /** `slots` contains the port name of each slot's card, or an empty string for an empty slot. */
   readonly rear: (slots: readonly string[]) => Drawing;
 }
 
-/** Each device model. The key is what a level writes as `model`. */
+/** Drawings keyed by the `model` value that level files use. */
 const models: Readonly<Record<string, DrawnModel>> = {
   'server-2u': { units: 2, front: serverFront, rear: () => serverRear('fc') },
   'server-2u-scsi': { units: 2, front: serverFront, rear: () => serverRear('scsi') },
@@ -50,7 +50,7 @@ const models: Readonly<Record<string, DrawnModel>> = {
   'plain-3u': { units: 3, front: () => plainBox(3), rear: () => plainBox(3) },
 };
 
-/** The parts of the room itself. */
+/** Drawings of the room's fixtures. */
 const room = {
   'rack-top': rackTop,
   'rack-unit': rackUnit,
@@ -59,50 +59,48 @@ const room = {
   'cable-tray': cableTray,
 } as const satisfies Readonly<Record<string, () => Drawing>>;
 
-/** Name of a drawing of the room itself. */
+/** The name of a room fixture, such as a rack section or a ceiling light. */
 export type RoomDrawing = keyof typeof room;
 
-/** Those names. */
 export const roomDrawings = Object.keys(room) as readonly RoomDrawing[];
 
-/** Every device model that has a drawing. */
+/** The names of all device models that have a drawing. */
 export const drawnModels: readonly string[] = Object.keys(models);
 
 const drawings = new Map<string, Drawing>();
 const sides = new Map<string, ArtSide>();
 
-/** Height of a model in rack units; undefined when it has no drawing. */
+/** Returns a model's height in rack units, or undefined if it has no drawing. */
 export function drawnUnits(model: string): number | undefined {
   return models[model]?.units;
 }
 
-/** The drawing of a part of the room. */
 export function roomDrawing(name: RoomDrawing): Drawing {
   return once(drawings, name, room[name]);
 }
 
-/** Stands between a model and the sockets of the cards in its slots. */
+/** Separates the model name and the cards' port names in a drawing key. */
 const SLOT_MARK = '_';
 
-/** The key of the drawing of a model with cards in its slots: a socket's name for each, empty for none. */
+/** Builds a drawing key from a model and the port name in each slot (an empty string for an empty slot). */
 export function drawingKey(model: string, slots: readonly string[]): string {
   return slots.some((key) => key !== '') ? [model, ...slots].join(SLOT_MARK) : model;
 }
 
-/** The drawing of one side of a model; undefined when it has none. */
+/** Returns the drawing for one side of a model, or undefined if there is none. */
 export function deviceDrawing(model: string, side: RackSide): Drawing | undefined {
   const [name = '', ...slots] = model.split(SLOT_MARK);
   const drawn = models[name];
   return drawn === undefined ? undefined : once(drawings, `${model}-${side}`, () => drawn[side](slots));
 }
 
-/** Where sockets, lamps, words and buttons are in a drawing, in mm from its upper left corner. */
+/** Returns the positions of a drawing's ports, LEDs, labels and buttons, in mm from its top-left corner. */
 export function drawnSide(model: string, side: RackSide): ArtSide | undefined {
   const drawn = deviceDrawing(model, side);
   return drawn === undefined ? undefined : once(sides, `${model}-${side}`, () => anchorsOf(drawn));
 }
 
-/** The rear of a model as an SVG file; undefined when it has no drawing. */
+/** Returns the rear view of a model as SVG markup, or undefined if the model has no drawing. */
 export function devicePicture(model: string): string | undefined {
   const drawn = deviceDrawing(model, 'rear');
   return drawn === undefined ? undefined : svgOf(drawn);

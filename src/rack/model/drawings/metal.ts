@@ -1,13 +1,13 @@
 import { circle, type Drawn, el, horizontal, line, path, radial, rect, type Shape, vertical } from './svg.ts';
 
-/** Width of a device between the outer edges of its ears, in mm (19 inches). */
+/** Width of a 19-inch device, including its mounting ears, in mm. */
 export const DEVICE_WIDTH = 480;
 /** Height of one rack unit, in mm. */
 export const UNIT = 44;
-/** Width of an ear, in mm. */
+/** Width of a mounting ear, in mm. */
 export const EAR = 15;
 
-/** Colours of a metal face: edge light, top, middle, bottom. */
+/** The gradient colors of a metal panel. `light` is the edge highlight. */
 export interface Metal {
   readonly light: string;
   readonly top: string;
@@ -15,20 +15,20 @@ export interface Metal {
   readonly bottom: string;
 }
 
-/** Servers and arrays: graphite. */
+/** Used for servers and storage arrays. */
 export const GRAPHITE: Metal = { light: '#a5b3be', top: '#6d7b87', middle: '#505d68', bottom: '#39444d' };
-/** LAN gear: blue steel. */
+/** Used for LAN switches. */
 export const BLUE_STEEL: Metal = { light: '#9cc0e4', top: '#5580a8', middle: '#3f6488', bottom: '#2c4965' };
-/** Fibre Channel gear: violet steel. */
+/** Used for Fibre Channel switches. */
 export const VIOLET_STEEL: Metal = { light: '#b8abe2', top: '#6f659f', middle: '#554e7c', bottom: '#3b3659' };
-/** Power gear: black. */
+/** Used for power equipment. */
 export const BLACK: Metal = { light: '#838e97', top: '#48515a', middle: '#363e45', bottom: '#262c32' };
-/** The hub: an office-grey box. */
+/** Used for hubs. */
 export const WARM_GREY: Metal = { light: '#b9bbb5', top: '#85887f', middle: '#6b6e66', bottom: '#4b4e48' };
 
 const knownDefs = new Map<Metal, readonly Shape[]>();
 
-/** Gradients that every drawing may use. */
+/** Returns the gradient and pattern definitions that all device drawings share. */
 export function commonDefs(metal: Metal): readonly Shape[] {
   const known = knownDefs.get(metal);
   if (known !== undefined) return known;
@@ -107,7 +107,7 @@ function defsOf(metal: Metal): readonly Shape[] {
   ];
 }
 
-/** The body of a device: ears with screws, face with an edge of light and a shadow below. */
+/** Draws a chassis with mounting ears, screws, a highlight along the top and a shadow along the bottom. */
 export function body(units: number): readonly Drawn[] {
   const height = units * UNIT - 1;
   return [
@@ -124,7 +124,7 @@ export function body(units: number): readonly Drawn[] {
   ];
 }
 
-/** A cross-head screw. */
+/** Draws a Phillips screw. */
 export function screw(x: number, y: number, r = 3.1): Drawn {
   return [
     circle(x, y + 0.5, r + 0.5, { fill: '#000000', 'fill-opacity': 0.45 }),
@@ -136,7 +136,7 @@ export function screw(x: number, y: number, r = 3.1): Drawn {
   ];
 }
 
-/** A raised module (power supply, controller, card) with its own edge of light. */
+/** Draws a raised panel with a highlighted edge, such as a power supply, controller or card. */
 export function module(x: number, y: number, width: number, height: number, fill = 'url(#module)'): Drawn {
   return [
     rect(x - 0.8, y - 0.4, width + 1.6, height + 2, { fill: '#000000', 'fill-opacity': 0.5, rx: 2 }),
@@ -151,7 +151,7 @@ export function module(x: number, y: number, width: number, height: number, fill
   ];
 }
 
-/** A sunk panel. */
+/** Draws a recessed panel. */
 export function recess(x: number, y: number, width: number, height: number, fill = 'url(#recess)'): Drawn {
   return [
     rect(x, y, width, height, { fill, rx: 1.6 }),
@@ -163,7 +163,7 @@ export function recess(x: number, y: number, width: number, height: number, fill
   ];
 }
 
-/** A grille of round or long holes. */
+/** Draws a ventilation grille with round holes or slots. */
 export function vents(
   x: number,
   y: number,

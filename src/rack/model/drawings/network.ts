@@ -13,10 +13,10 @@ import {
 import { fibre, inlet, label, lampedRj45, led, namePlate, rj45 } from './parts.ts';
 import { type Drawing, drawing, line, rect } from './svg.ts';
 
-/** Cables leave a one-unit device along its lower edge. */
+/** Cables run along the bottom edge of a 1U device. */
 const LANE_1U = { y: 35, room: 4 };
 
-/** Rear of a LAN switch: sixteen sockets in groups of four, inlet at the right. */
+/** Draws the rear of a LAN switch, with 16 ports in groups of four and a power inlet on the right. */
 export function lanSwitchRear(): Drawing {
   const sockets = Array.from({ length: 16 }, (_, index) => {
     const key = String(index + 1);
@@ -33,7 +33,7 @@ export function lanSwitchRear(): Drawing {
   ]);
 }
 
-/** Rear of a Fibre Channel switch, or of a hub in its own metal: eight cages. */
+/** Draws the rear of an eight-port Fibre Channel switch. A hub uses the same drawing in different colors. */
 export function fcSwitchRear(metal: Metal = VIOLET_STEEL, well = '#2a2544'): Drawing {
   const sockets = Array.from({ length: 8 }, (_, index) => {
     const key = String(index + 1);
@@ -55,7 +55,7 @@ export function fcSwitchRear(metal: Metal = VIOLET_STEEL, well = '#2a2544'): Dra
   ]);
 }
 
-/** Rear of a small hub: eight sockets on a shelf. */
+/** Draws the rear of an eight-port hub. */
 export function hubRear(): Drawing {
   const sockets = Array.from({ length: 8 }, (_, index) => {
     const key = String(index + 1);
@@ -78,7 +78,7 @@ export function hubRear(): Drawing {
   ]);
 }
 
-/** The side of a switch that looks away from its sockets. */
+/** Draws the front of a switch or hub, which has no ports. */
 export function networkFront(metal: Metal): Drawing {
   return drawing(DEVICE_WIDTH, UNIT - 1, commonDefs(metal), [
     ...body(1),

@@ -1,15 +1,18 @@
 import { module, recess } from './metal.ts';
 import { circle, type Drawn, el, path, rect, round, stamp } from './svg.ts';
 
-/** The strip below the print in which cables run sideways: height of the first one, and room for more below it, in mm. */
+/**
+ * The strip below the labels in which cables run horizontally. `y` is the position of the first cable, and
+ * `room` is the space for more cables below it. Both are in mm.
+ */
 export interface Lane {
   readonly y: number;
   readonly room: number;
 }
 
 /**
- * Anchors: elements whose ids tell the program where things are. `port-…` a socket, `led-…` a lamp, `label-…` a printed
- * word, `slot-…` a place for changing text, `hit-…` a thing to press.
+ * Marks the position of a port. An anchor is an invisible element whose ID prefix gives its type: `port-`,
+ * `led-`, `label-` (fixed text), `slot-` (dynamic text) or `hit-` (a clickable area).
  */
 export function portAnchor(
   key: string,
@@ -29,12 +32,12 @@ export function portAnchor(
   });
 }
 
-/** Where a printed word stands; the text itself is drawn by the program so that its font is ours. */
+/** Marks the position of a label. The scene draws the text later, so that it uses the bundled font. */
 export function label(key: string, cx: number, cy: number, size: number): Drawn {
   return rect(cx - 1, cy - 1, 2, 2, { id: `label-${key}`, 'data-size': size, fill: 'none' });
 }
 
-/** A dark lamp; its light is drawn by the program. */
+/** Draws an unlit LED. The scene adds the glow. */
 export function led(key: string, cx: number, cy: number, r = 2.6): Drawn {
   return [
     stamp(`lamp-${r}`, cx, cy, () => [
@@ -46,17 +49,17 @@ export function led(key: string, cx: number, cy: number, r = 2.6): Drawn {
   ];
 }
 
-/** A place for changing text. */
+/** Marks an area for dynamic text. */
 export function slot(key: string, x: number, y: number, width: number, height: number): Drawn {
   return rect(x, y, width, height, { id: `slot-${key}`, fill: 'none' });
 }
 
-/** Something to press: `console` opens the screen of a server, `power` is its button. */
+/** Marks a clickable area. The key `console` opens the server screen, and `power` is the power button. */
 export function hit(key: string, x: number, y: number, width: number, height: number): Drawn {
   return rect(x, y, width, height, { id: `hit-${key}`, fill: 'none' });
 }
 
-/** A LAN socket: metal shell, dark mouth with the latch notch below, eight gold contacts. */
+/** Draws an RJ-45 port with a metal shell, a latch notch and eight gold contacts. */
 export function rj45(
   key: string,
   x: number,
@@ -98,7 +101,7 @@ function rj45Shape(width: number, height: number, head: number): Drawn {
   ];
 }
 
-/** A LAN socket with its lamps in the upper corners of the shell, which leaves the strip above it to its number. */
+/** Draws an RJ-45 port with LEDs in its top corners, which leaves space above it for the port number. */
 export function lampedRj45(
   key: string,
   x: number,
@@ -115,7 +118,7 @@ export function lampedRj45(
   ];
 }
 
-/** A duplex LC socket in its cage: two square bores. */
+/** Draws a duplex LC fiber port in its cage. */
 export function fibre(key: string, x: number, y: number, width: number, height: number, lane: Lane): Drawn {
   return [
     stamp(`fibre-${width}x${height}`, x, y, () => fibreShape(width, height)),
@@ -141,7 +144,7 @@ function fibreShape(width: number, height: number): Drawn {
   ];
 }
 
-/** A high-density SCSI socket: D-shaped, two rows of pins. */
+/** Draws a D-shaped high-density SCSI port with two rows of pins. */
 export function scsi(key: string, x: number, y: number, width: number, height: number, lane: Lane): Drawn {
   return [
     stamp(`scsi-${width}x${height}`, x, y, () => scsiShape(width, height)),
@@ -165,7 +168,7 @@ function scsiShape(width: number, height: number): Drawn {
   ];
 }
 
-/** A power inlet (C14): three blades. */
+/** Draws a C14 power inlet. */
 export function inlet(key: string, x: number, y: number, width: number, height: number, lane: Lane): Drawn {
   return [
     stamp(`inlet-${width}x${height}`, x, y, () => inletShape(width, height)),
@@ -186,7 +189,7 @@ function inletShape(width: number, height: number): Drawn {
   ];
 }
 
-/** A power outlet (C13): three slits in a raised block. */
+/** Draws a C13 power outlet. */
 export function outlet(key: string, x: number, y: number, width: number, height: number, lane: Lane): Drawn {
   return [
     stamp(`outlet-${width}x${height}`, x, y, () => outletShape(width, height)),
@@ -213,7 +216,10 @@ function outletShape(width: number, height: number): Drawn {
   ];
 }
 
-/** The outline of a power socket within its frame: the two upper corners are cut; `side` is the upright part of its height. */
+/**
+ * Returns the outline of a power socket with beveled top corners. `side` is the length of the vertical edges
+ * as a fraction of the height.
+ */
 function bevelled(width: number, height: number, frame: number, side: number): string {
   const [up, cut] = [round(height * side), [round(width * 0.16), round(height * 0.26)]] as const;
   const top = round(width * 0.68 - 2 * frame);
@@ -221,8 +227,9 @@ function bevelled(width: number, height: number, frame: number, side: number): s
 }
 
 /**
- * The dark plate with the name, the status lamp and words. A device with a screen has a key on it; pressing the plate opens
- * the screen. On a low plate the lamp stands left of both lines, so that the name may grow over both when the room is small.
+ * Draws the plate that shows the device name, status LED and status text. If `console` is true, the plate has
+ * a button and opens the server screen when clicked. On a short plate, the LED is to the left of both text
+ * lines, so that the name can span both lines when the view is zoomed out.
  */
 export function namePlate(x: number, y: number, width: number, height: number, console: boolean): Drawn {
   const face = [
@@ -257,7 +264,7 @@ export function namePlate(x: number, y: number, width: number, height: number, c
   ];
 }
 
-/** A power supply from behind: fan, inlet, lamp, pull handle. */
+/** Draws the rear of a power supply, with its fan, inlet and LED. */
 export function powerSupply(key: string, x: number, y: number, height: number, lane: Lane): Drawn {
   const middle = y + height * 0.46;
   const isLow = height < 40;

@@ -6,10 +6,12 @@ const WIDE = UNIT * 2 - 1;
 const LANE: Lane = { y: 69.5, room: 13 };
 const SLOT = { x: 222, pitch: 51, width: 48, y: 8, height: 56 } as const;
 
-/** Slots of this server. */
 export const PCI_SLOTS = 3;
 
-/** Rear of a two-unit server with slots: two supplies, one network adapter on the board, and in each slot a card or a blank plate. `slots` has the name of the socket of each card, empty for none. */
+/**
+ * Draws the rear of a 2U server with two power supplies, an onboard network adapter and PCI slots. `slots`
+ * contains each card's port name, or an empty string for a slot with a blanking plate.
+ */
 export function pciServerRear(slots: readonly string[]): Drawing {
   return drawing(DEVICE_WIDTH, WIDE, commonDefs(GRAPHITE), [
     ...body(2),
@@ -60,7 +62,7 @@ function fibreCard(key: string, x: number): Drawn {
   ];
 }
 
-/** A plate over a slot without a card: a groove to get hold of. */
+/** Draws the grooved blanking plate that covers an empty slot. */
 function blank(x: number): Drawn {
   return [
     rect(x + 7, SLOT.y + 14, SLOT.width - 14, SLOT.height - 24, {

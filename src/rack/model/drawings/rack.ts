@@ -14,7 +14,7 @@ import {
   vertical,
 } from './svg.ts';
 
-/** Outer width of a rack, in mm: frame, side channel, post, 480 for devices, and the same mirrored. */
+/** Outer width of a rack, in mm. The 480 mm device bay has a post, a channel and the frame on each side. */
 export const RACK_WIDTH = 632;
 const FRAME = 16;
 const CHANNEL = 46;
@@ -22,11 +22,11 @@ const POST = 28;
 const LEFT_POST = FRAME + CHANNEL;
 const RIGHT_POST = RACK_WIDTH - LEFT_POST - POST;
 
-/** Heights of the parts above and below the units. */
+/** Heights of the sections above and below the rack units, in mm. */
 export const RACK_TOP = 40;
 export const RACK_BASE = 26;
 
-/** One unit of an open rack: frame, side channels with cable fingers, posts with holes, the dark inside. */
+/** Draws one empty rack unit, with the frame, side channels, mounting posts and dark interior. */
 export function rackUnit(): Drawing {
   return drawing(RACK_WIDTH, UNIT, rackDefs(), [
     rect(0, 0, RACK_WIDTH, UNIT, { fill: '#04060a' }),
@@ -42,7 +42,7 @@ export function rackUnit(): Drawing {
   ]);
 }
 
-/** Top of a rack: beam with a place for the rack's name, brush strip for cables from the tray. */
+/** Draws the top beam of a rack, with a name plate and brush strips for cables from the tray. */
 export function rackTop(): Drawing {
   return drawing(RACK_WIDTH, RACK_TOP, rackDefs(), [
     path(`M0 ${RACK_TOP}V8q0 -7 7 -7h${RACK_WIDTH - 14}q7 0 7 7V${RACK_TOP}Z`, { fill: 'url(#beam)' }),
@@ -67,7 +67,7 @@ export function rackTop(): Drawing {
   ]);
 }
 
-/** Foot of a rack: beam, levelling feet. */
+/** Draws the bottom beam and leveling feet of a rack. */
 export function rackBase(): Drawing {
   const feet = [44, RACK_WIDTH - 44].map((x) => [
     rect(x - 5, 18, 10, 6, { fill: '#39434b' }),
@@ -82,7 +82,7 @@ export function rackBase(): Drawing {
   ]);
 }
 
-/** A ceiling light: housing and tube. */
+/** Draws a fluorescent ceiling light. */
 export function ceilingLight(): Drawing {
   return drawing(
     460,
@@ -106,7 +106,7 @@ export function ceilingLight(): Drawing {
   );
 }
 
-/** A piece of the ladder that carries cables from rack to rack. */
+/** Draws one section of the ladder tray that carries cables between racks. */
 export function cableTray(): Drawing {
   return drawing(
     80,
@@ -180,7 +180,7 @@ function rackDefs(): readonly Shape[] {
   ];
 }
 
-/** What is seen through an empty unit: the far posts and the perforated door, faintly. */
+/** Draws the far posts and the perforated door, which are faintly visible through an empty unit. */
 function inside(): Drawn {
   const x = LEFT_POST + POST;
   const width = RIGHT_POST - x;
@@ -211,7 +211,7 @@ function post(x: number, left: boolean): Drawn {
   ];
 }
 
-/** Cable fingers at the edges of a channel. */
+/** Draws the cable management fingers along the edges of a channel. */
 function fingers(x: number): Drawn {
   return [11, 33].map((y) => [
     rect(x, y - 3, 8, 6, { rx: 1.2, fill: '#323d46' }),

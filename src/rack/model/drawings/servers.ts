@@ -15,10 +15,10 @@ import {
 import { circle, type Drawing, type Drawn, drawing, line, path, rect } from './svg.ts';
 
 const WIDE = UNIT * 2 - 1;
-/** Cables leave a two-unit device in the free strip along its lower edge. */
+/** Cables run in the empty strip along the bottom edge of a 2U device. */
 const LANE_2U = { y: 69.5, room: 13 };
 
-/** Rear of a two-unit server: two supplies, two network adapters, two storage adapters. */
+/** Draws the rear of a 2U server, with two power supplies, two network adapters and its storage adapters. */
 export function serverRear(storage: 'fc' | 'scsi'): Drawing {
   const adapters =
     storage === 'fc'
@@ -49,7 +49,7 @@ export function serverRear(storage: 'fc' | 'scsi'): Drawing {
   ]);
 }
 
-/** Front of a two-unit server: drive bays, vents, power button, little display. */
+/** Draws the front of a 2U server, with drive bays, vents, a power button and a name plate. */
 export function serverFront(): Drawing {
   const bays = Array.from({ length: 6 }, (_, index) =>
     driveBay(24 + (index % 3) * 82, 10 + Math.floor(index / 3) * 34, 78, 30),
@@ -69,7 +69,7 @@ export function serverFront(): Drawing {
   ]);
 }
 
-/** Rear of a one-unit server: one supply, two network adapters. */
+/** Draws the rear of a 1U server, with one power supply and two network adapters. */
 export function smallServerRear(): Drawing {
   const lane = { y: 35, room: 4 };
   return drawing(DEVICE_WIDTH, UNIT - 1, commonDefs(GRAPHITE), [
@@ -85,7 +85,7 @@ export function smallServerRear(): Drawing {
   ]);
 }
 
-/** Front of a one-unit server. */
+/** Draws the front of a 1U server. */
 export function smallServerFront(): Drawing {
   return drawing(DEVICE_WIDTH, UNIT - 1, commonDefs(GRAPHITE), [
     ...body(1),
@@ -124,7 +124,7 @@ function card(x: number, key: string): Drawn {
   ];
 }
 
-/** Screen and keyboard sockets: decoration, since the room has a KVM. */
+/** Draws the monitor and keyboard ports. They are decorative, because the room has a KVM switch. */
 function consolePorts(x: number, y = 18, height = 40): readonly Drawn[] {
   const dsub = path(`M${x} ${y}h26l-2.4 10h-21.2Z`, {
     fill: '#2f5d9c',
@@ -158,7 +158,7 @@ function driveBay(x: number, y: number, width: number, height: number): Drawn {
   ];
 }
 
-/** The bay with the disk that Windows is on: its lamp, and the place to take it by. */
+/** Adds the LED and the clickable area for the system disk's drive bay. */
 function systemDisk(x: number, y: number, width: number, height: number): Drawn {
   return [led('systemDisk', x + width - 6.5, y + 6.5, 2.8), hit('systemDisk', x, y, width, height)];
 }

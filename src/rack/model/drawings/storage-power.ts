@@ -14,16 +14,16 @@ import {
 } from './parts.ts';
 import { circle, type Drawing, type Drawn, drawing, line, path, rect } from './svg.ts';
 
-/** Cables leave an array below its upper and below its lower controller, a two-unit and a one-unit device along the edge. */
+/** Cables run below each controller of a storage array, and along the bottom edge of other devices. */
 const LANE_UPPER = { y: 61.5, room: 6 };
 const LANE_LOWER = { y: 122.5, room: 4 };
 const LANE_2U = { y: 69.5, room: 13 };
 const LANE_1U = { y: 35, room: 4 };
 
-/** How an array is reached: over Fibre Channel, a SCSI bus or an ordinary LAN. */
+/** The storage array's host interface. */
 type ArrayPorts = 'fc' | 'scsi' | 'iscsi';
 
-/** Rear of the shared array: two controllers, one above the other, and two supplies. */
+/** Draws the rear of a storage array, with two stacked controllers and two power supplies. */
 export function arrayRear(storage: ArrayPorts): Drawing {
   return drawing(DEVICE_WIDTH, UNIT * 3 - 1, commonDefs(GRAPHITE), [
     ...body(3),
@@ -37,7 +37,7 @@ export function arrayRear(storage: ArrayPorts): Drawing {
   ]);
 }
 
-/** Front of the shared array: two rows of seven disks, each with its lamp. */
+/** Draws the front of a storage array, with two rows of seven disks and an LED for each disk. */
 export function arrayFront(): Drawing {
   const disks = Array.from({ length: 14 }, (_, index) => {
     const x = 24 + (index % 7) * 50;
@@ -105,7 +105,7 @@ function port(key: string, x: number, y: number, lane: Lane): Drawn {
   ];
 }
 
-/** Rear of a UPS: display and six outlets. */
+/** Draws the rear of a UPS, with a display and six outlets. */
 export function upsRear(): Drawing {
   const outlets = Array.from({ length: 6 }, (_, index) => {
     const x = 150 + index * 37;
@@ -121,7 +121,6 @@ export function upsRear(): Drawing {
   ]);
 }
 
-/** Front of a UPS. */
 export function upsFront(): Drawing {
   return drawing(DEVICE_WIDTH, UNIT * 2 - 1, commonDefs(BLACK), [
     ...body(2),
@@ -134,7 +133,7 @@ export function upsFront(): Drawing {
   ]);
 }
 
-/** Rear of a power strip: eight outlets and the rocker. */
+/** Draws the rear of a power strip, with eight outlets and a rocker switch. */
 export function powerStripRear(): Drawing {
   const outlets = Array.from({ length: 8 }, (_, index) => {
     const x = 116 + index * 38 + Math.floor(index / 4) * 10;
@@ -149,7 +148,7 @@ export function powerStripRear(): Drawing {
   ]);
 }
 
-/** Front of a power strip: a plain cover. */
+/** Draws the front of a power strip, which is a plain cover. */
 export function powerStripFront(): Drawing {
   return drawing(DEVICE_WIDTH, UNIT - 1, commonDefs(BLACK), [
     ...body(1),
@@ -159,7 +158,7 @@ export function powerStripFront(): Drawing {
   ]);
 }
 
-/** Something that has no drawing of its own yet: a plain box with numbered sockets on demand. */
+/** Draws a generic chassis for a model that has no drawing. The scene adds its ports as needed. */
 export function plainBox(units: number): Drawing {
   const height = UNIT * units - 1;
   return drawing(DEVICE_WIDTH, height, commonDefs(GRAPHITE), [

@@ -1,49 +1,43 @@
-/** Small helpers to draw by hand, in the words of SVG: numbers are millimetres of the drawn device. */
+/** Helpers for building SVG drawings in code. All measurements are in millimeters. */
 
-/** Attributes of a shape; undefined ones are left out. */
+/** SVG attributes. Undefined values are omitted from the output. */
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** A shape, or something that shapes refer to. */
+/** An SVG element: either a shape or a definition that shapes refer to. */
 export interface Shape {
   readonly name: string;
   readonly attributes: Attributes;
   readonly children: readonly Shape[];
 }
 
-/** Shapes one over the other. */
+/** A shape or a nested list of shapes, in paint order. */
 export type Drawn = Shape | readonly Drawn[];
 
-/** A whole drawing. */
 export interface Drawing {
-  /** In mm. */
+  /** Width and height are in mm. */
   readonly width: number;
   readonly height: number;
-  /** Gradients, patterns and stamps, by their attribute `id`. */
+  /** Gradients, patterns and reusable shapes, each identified by its `id` attribute. */
   readonly definitions: readonly Shape[];
   readonly shapes: readonly Shape[];
 }
 
-/** One shape. */
 export function el(name: string, attributes: Attributes, children: Drawn = []): Shape {
   return { name, attributes, children: flat(children) };
 }
 
-/** A rectangle. */
 export function rect(x: number, y: number, width: number, height: number, more: Attributes = {}): Shape {
   return el('rect', { x, y, width, height, ...more });
 }
 
-/** A circle. */
 export function circle(cx: number, cy: number, r: number, more: Attributes = {}): Shape {
   return el('circle', { cx, cy, r, ...more });
 }
 
-/** A path. */
 export function path(d: string, more: Attributes = {}): Shape {
   return el('path', { d, ...more });
 }
 
-/** A straight line of one colour. */
 export function line(
   x1: number,
   y1: number,
@@ -64,17 +58,16 @@ export function line(
   });
 }
 
-/** A gradient from top to bottom; stops are `[offset, colour]` or `[offset, colour, opacity]`. */
+/** Defines a top-to-bottom gradient. Each stop is `[offset, color]` or `[offset, color, opacity]`. */
 export function vertical(id: string, stops: readonly (readonly [number, string, number?])[]): Shape {
   return el('linearGradient', { id, x1: 0, y1: 0, x2: 0, y2: 1 }, stopsOf(stops));
 }
 
-/** A gradient from left to right. */
+/** Defines a left-to-right gradient. */
 export function horizontal(id: string, stops: readonly (readonly [number, string, number?])[]): Shape {
   return el('linearGradient', { id, x1: 0, y1: 0, x2: 1, y2: 0 }, stopsOf(stops));
 }
 
-/** A gradient from the middle outwards. */
 export function radial(id: string, stops: readonly (readonly [number, string, number?])[], cy = 0.5): Shape {
   return el('radialGradient', { id, cx: 0.5, cy, r: 0.55 }, stopsOf(stops));
 }
@@ -82,15 +75,15 @@ export function radial(id: string, stops: readonly (readonly [number, string, nu
 const stamps = new Map<string, Shape>();
 
 /**
- * A shape that a drawing has many times, put here: the drawing holds it once. `shape` is drawn about the origin and is told
- * apart by `key`, which says everything that it depends on.
+ * Places a shape that is defined once and reused throughout a drawing. `shape` is drawn relative to the
+ * origin and cached by `key`, so the key must include every parameter that affects it.
  */
 export function stamp(key: string, x: number, y: number, shape: () => Drawn): Shape {
   if (!stamps.has(key)) stamps.set(key, el('g', { id: key }, shape()));
   return el('use', { href: `#${key}`, x, y });
 }
 
-/** Puts a drawing together. */
+/** Assembles a drawing and adds definitions for the reusable shapes that it refers to. */
 export function drawing(
   width: number,
   height: number,
@@ -105,7 +98,7 @@ export function drawing(
   return { width, height, definitions: [...definitions, ...stamped], shapes };
 }
 
-/** The drawing as an SVG file, for a page that shows it as an image. */
+/** Serializes a drawing as an SVG document that can be displayed as an image. */
 export function svgOf({ width, height, definitions, shapes }: Drawing): string {
   const size = { width, height, viewBox: `0 0 ${round(width)} ${round(height)}` };
   const parts = [el('defs', {}, definitions), ...shapes];
@@ -119,7 +112,7 @@ function textOf({ name, attributes, children }: Shape): string {
   return `<${name}${words.join('')}>${children.map(textOf).join('')}</${name}>`;
 }
 
-/** The shapes of a drawn thing in their order. */
+/** Flattens nested shapes, preserving paint order. */
 function flat(drawn: Drawn): readonly Shape[] {
   return isShape(drawn) ? [drawn] : drawn.flatMap(flat);
 }
@@ -134,7 +127,7 @@ function stopsOf(stops: readonly (readonly [number, string, number?])[]): readon
   );
 }
 
-/** A number as it stands in a path: two digits after the point, a hundredth of a millimetre. */
+/** Formats a number for path data, rounded to two decimal places (0.01 mm). */
 export function round(value: number): string {
   return String(Math.round(value * 100) / 100);
 }
