@@ -1,10 +1,10 @@
 import type { RoomPage } from './room/room-page.ts';
 
-/** What the comparison pages under `test/perf/pages` hand to the bench. */
+/** The values that the comparison pages in `test/perf/pages` expose to the benchmark. */
 export interface BenchPage {
   /** `performance.now()` after the first frame; undefined until then. */
   readonly readyAtMs: number | undefined;
-  /** Frames drawn since the start. */
+  /** The number of frames drawn since the page loaded. */
   readonly drawnFrames: number;
 }
 
@@ -14,15 +14,18 @@ declare global {
   }
 }
 
-/** How the bench asks a page, as expressions for the page: the room draws on demand, the others run Phaser's own loop. */
+/**
+ * Expressions that the benchmark evaluates in a page. They differ by page because the rack room renders on
+ * demand, whereas the comparison pages run Phaser's loop.
+ */
 export interface PageProbe {
   readonly isReady: string;
   readonly drawnFrames: string;
-  /** Makes every animation frame a drawn one. */
+  /** Forces a render on every animation frame. */
   readonly drive: string;
 }
 
-/** The field of `window` under which the room's page can be found; the type keeps the two from drifting apart. */
+/** The global that the rack room page exposes. `satisfies` keeps this string in sync with its declaration. */
 const ROOM = 'window.__room' satisfies `window.${keyof Pick<Window, '__room'>}`;
 type RoomScene = keyof Pick<RoomPage['scene'], 'framesDrawn' | 'redraw'>;
 const ask = (method: RoomScene): string => `${ROOM}.scene.${method}()`;
@@ -39,7 +42,7 @@ export const roomProbe: PageProbe = {
 export const loopProbe: PageProbe = {
   isReady: 'window.benchPage?.readyAtMs !== undefined',
   drawnFrames: 'window.benchPage.drawnFrames',
-  // They run by themselves; what the room's driver costs is added to both sides.
+  // These pages render continuously. The empty loop adds the same overhead as the rack room's driver.
   drive: `(() => {
     const step = () => { requestAnimationFrame(step); };
     step();

@@ -24,7 +24,7 @@ const SECTIONS: readonly BenchSection[] = [
   roomFrames,
 ];
 
-/** Runs the sections that are named on the command line, or all; exit code 1 when a promise is broken. */
+/** Runs the named sections, or all of them if none are named. Returns exit code 1 if a limit is not met. */
 async function main(names: readonly string[]): Promise<number> {
   const chosen = names.length === 0 ? SECTIONS : SECTIONS.filter(({ name }) => names.includes(name));
   if (chosen.length < new Set(names).size) {

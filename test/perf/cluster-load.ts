@@ -3,7 +3,7 @@ import { ms } from '#kernel';
 import { buildGiven } from '../../src/scenarios/build-given.ts';
 import type { Given } from '../../src/scenarios/scenario-schema.ts';
 
-/** Real time and the work that was done in it. */
+/** The elapsed wall-clock time and the number of events scheduled during it. */
 export interface Load {
   readonly realMs: number;
   readonly events: number;
@@ -11,23 +11,28 @@ export interface Load {
 
 const NAMES = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H'] as const;
 
-/** The names of the first nodes of a bench cluster. */
+/** Returns the node names for a benchmark cluster of the given size. */
 export const nodeNames = (count: number): readonly string[] => NAMES.slice(0, count);
 
-/** A cluster as given, built by commands, with everything online. */
-export function builtCluster(given: Given): World {
-  const lab = buildGiven({ given, steps: [] });
-  if (!lab.ok) throw new Error(`The cluster of the bench cannot be built: ${lab.error}`);
+/** Builds a cluster from a scenario's `given` block by running commands. All resources end up online. */
+export function builtCluster(setup: Given): World {
+  const lab = buildGiven({ given: setup, steps: [] });
+  if (!lab.ok) throw new Error(`Cannot build the benchmark cluster: ${lab.error}`);
   return { ...lab.value.stage.world(), events: [] };
 }
 
-/** The largest cluster of the course: eight nodes, one of them spare, with an Exchange virtual server on each other one. */
+/**
+ * Builds the course's largest cluster: seven nodes that each host an Exchange Virtual Server, plus a standby.
+ */
 export function exchangeCluster(): World {
   const evs = nodeNames(7).map((owner, index) => ({ name: `EVS${index + 1}`, owner, users: 500 }));
   return builtCluster({ nodes: [...nodeNames(8)], evs } as Given);
 }
 
-/** So many groups with resources in the shape of an Exchange virtual server: disk, address, name, and six programs above them. */
+/**
+ * Builds a cluster whose groups resemble Exchange Virtual Servers, each with a disk, an address, a name and
+ * six dependent applications.
+ */
 export function groupsCluster(nodes: number, groups: number): World {
   const program = (name: string, ...dependsOn: string[]) => ({ name: `${name} {n}`, dependsOn });
   const resources = [
@@ -43,7 +48,7 @@ export function groupsCluster(nodes: number, groups: number): World {
   } as Given);
 }
 
-/** Lets time pass instant by instant, as a session does. */
+/** Advances time from one event to the next, as a session does. */
 export function passTime(world: World, waitMs: number): World {
   const until = ms(world.now + waitMs);
   let next = world;
@@ -52,12 +57,12 @@ export function passTime(world: World, waitMs: number): World {
   return drainUntil(next, until);
 }
 
-/** The world after a command; refused ones change nothing. */
+/** Executes a command and returns the resulting world. A rejected command has no effect. */
 export function given(world: World, command: Command): World {
   return executeCommand(world, { seq: 1, at: world.now, actor: 'script', command }).world;
 }
 
-/** What a stretch of simulated time cost: events are those that entered the queue. */
+/** Times `run` and counts the events that it adds to the queue. */
 export function measured(world: World, run: (world: World) => World): Load {
   const before = performance.now();
   const after = run(world);

@@ -1,38 +1,38 @@
-/** One row of the bench: a value and the limit that the product promises. */
+/** A benchmark result and the limit that it must meet. */
 export interface Measurement {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
   readonly limit: number;
   readonly sense: 'at most' | 'at least';
-  /** What the value was made of, for a reader who doubts it. */
+  /** The underlying figures, so that a reader can check the value. */
   readonly detail: string;
 }
 
-/** A part of the bench that can be run alone. */
+/** A benchmark section that can run independently. */
 export interface BenchSection {
   readonly name: string;
   run(): Promise<readonly Measurement[]>;
 }
 
-/** Whether the promise is kept. A value that is no number is a measurement that failed. */
+/** Whether the value meets its limit. A non-finite value means that the measurement failed. */
 export function isKept({ value, limit, sense }: Measurement): boolean {
   if (!Number.isFinite(value)) return false;
   return sense === 'at most' ? value <= limit : value >= limit;
 }
 
-/** The value below which the given part (0…1) of the values lies. */
+/** Returns the value at the given quantile, from 0 to 1. */
 export function quantile(values: readonly number[], part: number): number {
   const sorted = values.toSorted((left, right) => left - right);
   return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))] ?? Number.NaN;
 }
 
-/** The middle value, which one disturbed run does not move. */
+/** Returns the median, which is not skewed by a single outlier. */
 export function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
-/** Time of the processor: what else the machine does is not counted. */
+/** Returns the CPU time that `work` uses, excluding other processes on the machine. */
 export function cpuMsOf(work: () => void): number {
   const before = process.cpuUsage();
   work();
@@ -40,7 +40,7 @@ export function cpuMsOf(work: () => void): number {
   return (user + system) / 1_000;
 }
 
-/** The rows as a table for the terminal. */
+/** Formats measurements as a table for the terminal. */
 export function showTable(rows: readonly Measurement[]): string {
   const cells = rows.map((row) => [
     isKept(row) ? 'ok' : 'FAIL',

@@ -4,7 +4,7 @@ import { readLevelFolder } from '../../src/cli/yaml-source.ts';
 
 const BUILT_BY_MS = 8 * 3_600_000;
 
-/** The first level with its power loss put off beyond the days that are measured. */
+/** Compiles level 1 with its power failure postponed until after the measured days. */
 export function quietLevel(days: number): CompiledLevel {
   const { sources, locate } = readLevelFolder('levels/01-first-cluster', []);
   const level = structuredClone(sources.level) as {
@@ -17,11 +17,11 @@ export function quietLevel(days: number): CompiledLevel {
   level.horizon = `${hours + 20}h`;
   for (const fault of level.faults) fault.delay = [`${hours}h`, `${hours + 1}h`];
   const compiled = compileLevel({ ...sources, level }, locate);
-  if (!compiled.ok) throw new Error(`The quiet level does not compile: ${JSON.stringify(compiled.error[0])}`);
+  if (!compiled.ok) throw new Error(`The idle level does not compile: ${JSON.stringify(compiled.error[0])}`);
   return compiled.value;
 }
 
-/** A session on the quiet level, its cluster built and its users served. */
+/** Creates a session in which the cluster is already built and users can access their mailboxes. */
 export function quietSession(level: CompiledLevel, seed: number): Session {
   const session = createSession({ level, seed });
   const toMail = level.reference.findIndex(({ name }) => name === 'restore');

@@ -4,31 +4,31 @@ import { join, resolve } from 'node:path';
 import { build, type PreviewServer, preview } from 'vite';
 import { phaserSlim } from '../../scripts/vite/phaser-slim.ts';
 
-/** A built site that is being served on the loopback. */
+/** A build that is being served on the loopback interface. */
 export interface Site {
-  /** With a trailing slash. */
+  /** The base URL, with a trailing slash. */
   readonly url: string;
-  /** The folder it is served from. */
+  /** The folder that contains the build. */
   readonly folder: string;
   close(): Promise<void>;
 }
 
-/** Builds the app as players get it and serves it. */
+/** Builds and serves the production application. */
 export async function serveApp(): Promise<Site> {
   const folder = resolve('test-results/bench-app');
   await build({ logLevel: 'warn', build: { outDir: folder, emptyOutDir: true } });
   return serve(folder);
 }
 
-/** Builds the program of the package and gives its file. */
+/** Builds the command-line program and returns the path to its entry point. */
 export async function buildProgram(): Promise<string> {
   await build({ configFile: 'scripts/vite/program.config.ts', logLevel: 'warn' });
   return resolve('program/cli/cluster-room.js');
 }
 
 /**
- * Builds the pages of the room, or those it is compared with, in the same way and serves them: with the parts of Phaser that
- * the game takes along, or with the package as it comes.
+ * Builds and serves either the rack room pages or the comparison pages, using the same settings. `slim`
+ * selects the game's trimmed Phaser build, and `whole` selects stock Phaser.
  */
 export async function servePages(name: 'room' | 'pages', phaser: 'slim' | 'whole' = 'slim'): Promise<Site> {
   const root = resolve('test/perf', name);

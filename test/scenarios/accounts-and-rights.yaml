@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Who is logged on, what accounts may do, and what the account of the Cluster service needs (E-35, E-39b, E-39c, F-26, L-47, L-48).
+# Logons, permissions and the Cluster service account's rights (E-35, E-39b, E-39c, F-26, L-47, L-48).
 certification: [70-284.directory]
 cases:
   - id: L-47-who-adds-a-node-administers-the-computers

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Challenge and defence of a quorum disk, splits (Q-14 to Q-28, W-26).
+# Quorum disk arbitration (challenge and defense) and network partitions (Q-14 to Q-28, W-26).
 certification: [70-293.plan-clusters]
 cases:
   - id: Q-17-the-challenger-is-refused-after-seven-seconds
@@ -136,7 +136,7 @@ cases:
       - always: { for: 5m, expect: { quorum: {}, owner: A, held: true } }
       - expect: { event: 1038, count: 0 }
 
-  # Splits of more than two
+  # Partitions in clusters with more than two nodes
   - id: W-26-five-in-two-and-three-the-disk-decides
     cites: [W-26, Q-4]
     given:
@@ -198,4 +198,3 @@ cases:
       - within: { time: 30s, expect: { group: G1, ownerIn: [B, C, D, E], state: Online } }
       - expect: { event: 1177, count: 2, since: start }
 
-  # Majority node set

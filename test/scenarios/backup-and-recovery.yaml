@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Backups of nodes, Automated System Recovery, and what is left to do without one (A-1 to A-7, A-10, A-15).
+# Node backups, Automated System Recovery and recovery without a backup (A-1 to A-7, A-10, A-15).
 certification: [70-293.plan-backups]
 cases:
   - id: A-1-a-set-is-a-medium-and-a-floppy
@@ -103,7 +103,7 @@ cases:
       - floppy: A
       - fault: { kind: systemDisk, node: A }
       - within: { time: 1m, expect: { node: A, state: Down } }
-      # What happens to the cluster meanwhile, the restored node learns when it joins.
+      # When the restored node joins, it receives the changes that were made while it was down.
       - create: { group: G2 }
       - replaceDisk: A
       - restore: A

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Keys of the registry that go along with a resource (R-27, R-59), and what happens when they cannot (V-8).
+# Registry checkpoints that move with a resource (R-27, R-59), and checkpoint failures (V-8).
 certification: [70-223.cluster-service]
 cases:
-  # Whole keys are saved and restored, so that the names of values tell what is on a node.
+  # Entire keys are saved and restored, so the value names show which version a node has.
   - id: R-59-a-key-goes-along-to-the-next-owner
     cites: [R-59]
     given:
@@ -118,7 +118,7 @@ cases:
       - within: { time: 20s, expect: { resource: R1, owner: B, state: Online } }
       - refused: { step: { run: { line: 'reg query HKLM\Software\Vendor\App', on: B } }, code: 1 }
 
-  # Trouble with the quorum
+  # Quorum problems
   - id: V-8-a-copy-that-is-gone-cannot-be-restored
     cites: [V-8, R-59]
     given:

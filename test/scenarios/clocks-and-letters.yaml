@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Clocks that differ, and volumes without their drive letter (F-31, L-14).
+# Clock skew and missing drive letters (F-31, L-14).
 certification: [70-284.directory]
 cases:
   - id: F-31-a-node-whose-clock-is-wrong-does-not-join
@@ -43,7 +43,7 @@ cases:
       - offline: { resource: NN1 }
       - within: { time: 10s, expect: { resource: NN1, state: Offline } }
       - run: { line: "time 08:00", on: A }
-      - online: { resource: NN1 } # without Kerberos nobody asks for the time
+      - online: { resource: NN1 } # without Kerberos, clock skew is not checked
       - within: { time: 10s, expect: { resource: NN1, state: Online } }
       - offline: { resource: NN1 }
       - within: { time: 10s, expect: { resource: NN1, state: Offline } }

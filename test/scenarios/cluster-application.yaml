@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# The Cluster Application wizard makes a virtual server and the resource of its application at once, or nothing of it.
+# The Cluster Application wizard creates a virtual server and its application resource atomically.
 certification: [70-223.cluster-service]
 cases:
   - id: U-25-a-virtual-server-with-its-application
@@ -35,7 +35,7 @@ cases:
       - expect: { group: PRINT, state: Partially Online }
       - online: { group: PRINT }
       - within: { time: 1m, expect: { group: PRINT, state: Online, owner: A } }
-      # The group may not fail over at all, so it stays where it is and fails (P-7).
+      # No failovers are allowed, so the group remains on its node in the Failed state (P-7).
       - fail: Queue
       - never: { for: 2m, expect: { group: PRINT, owner: B } }
       - expect: { group: PRINT, state: Failed }

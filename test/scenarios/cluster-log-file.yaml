@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# cluster.log as a file of the server that wrote it (Q-12).
+# Reading cluster.log on the server that wrote it (Q-12).
 certification: [70-223.cluster-service]
 cases:
   - id: Q-12-the-log-is-a-file-that-can-be-printed-and-searched

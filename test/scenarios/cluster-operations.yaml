@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# The cluster itself: another name, another address, its removal (N-28, N-32, G-10, R-28).
+# Renaming a cluster, changing its address and removing it (N-28, N-32, G-10, R-28).
 certification: [70-223.cluster-service]
 cases:
   - id: R-28-a-renamed-cluster-answers-to-its-old-name-until-it-is-restarted
@@ -8,7 +8,7 @@ cases:
     steps:
       - run: "cluster CLUSTER /rename:POST"
       - expect: { resource: Cluster Name, state: Online }
-      - run: "cluster CLUSTER node /status" # the old name is still on the network
+      - run: "cluster CLUSTER node /status" # the old name is still registered
       - refused: { step: { run: "cluster POST node /status" }, code: 1722 }
       - offline: { resource: Cluster Name }
       - within: { time: 10s, expect: { resource: Cluster Name, state: Offline } }
@@ -81,7 +81,7 @@ cases:
       - refused: { step: { evict: A }, code: cluster.unreachable }
       - run: { line: "cluster node A /forcecleanup", on: A }
       - expect: { node: A, state: Evicted, service: Stopped }
-      - always: { for: 5m, expect: { node: A, state: Evicted, service: Stopped } } # nothing starts it again
+      - always: { for: 5m, expect: { node: A, state: Evicted, service: Stopped } } # the service is not restarted
 
   - id: N-28-a-node-of-a-cluster-is-evicted-not-cleaned-up
     cites: [N-28]
@@ -102,12 +102,12 @@ cases:
       - wait: 30s
       - fault: { kind: power, node: C }
       - within: { time: 10m, expect: { node: B, state: Up, nodeId: 2 } }
-      - always: { for: 5m, expect: { node: C, state: Evicted } } # nothing of it is in the database
+      - always: { for: 5m, expect: { node: C, state: Evicted } } # C was never added to the database
       - move: { group: Cluster Group, to: B }
       - within: { time: 1m, expect: { group: Cluster Group, owner: B, state: Online } }
       - heal: { kind: power, node: C }
       - wait: 5m
-      - expect: { node: C, service: Stopped } # no configuration is left there either
+      - expect: { node: C, service: Stopped } # no cluster configuration remains on C either
       - add: C
       - within: { time: 10m, expect: { node: C, state: Up, nodeId: 3 } }
 

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Where two rules meet: what an expert would try to catch the model out (N, R and G together).
+# Edge cases in which node, resource and group rules interact (the N, R and G facts).
 cases:
   - id: N-9-a-paused-node-whose-service-hangs-comes-back-paused
     cites: [N-9, N-34]
@@ -23,8 +23,8 @@ cases:
       - heal: { kind: power, node: B }
       - within: { time: 6m, expect: { node: A, state: Up } }
       - within: { time: 3m, expect: { node: B, state: Up } }
-      - expect: { event: 1061, source: ClusSvc, since: start, count: 1 } # one forms
-      - expect: { event: 1062, source: ClusSvc, since: start, count: 1 } # the other joins
+      - expect: { event: 1061, source: ClusSvc, since: start, count: 1 } # one node forms the cluster
+      - expect: { event: 1062, source: ClusSvc, since: start, count: 1 } # the other node joins it
       - within: { time: 30s, expect: { group: G1, state: Online } }
 
   - id: N-24-the-only-node-that-forms-takes-all-groups
@@ -53,7 +53,7 @@ cases:
       - always: { for: 2m, expect: { group: G1, owner: A, state: Failed } }
       - resume: B
       - always: { for: 10m, expect: { group: G1, owner: A, state: Failed } }
-      - move: { group: G1, to: B } # the person that it waits for
+      - move: { group: G1, to: B } # the failed group requires manual intervention
       - within: { time: 10s, expect: { group: G1, owner: B, state: Online } }
 
   - id: R-30-each-node-has-its-three-restarts
@@ -86,7 +86,7 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: R1, behaviour: { onlineOn: [A] } }] }]
     steps:
       - move: { group: G1, to: B }
-      - within: { time: 2m, expect: { group: G1, owner: A, state: Online } } # four attempts on B, then back
+      - within: { time: 2m, expect: { group: G1, owner: A, state: Online } } # fails 4 times on B, returns to A
       - expect: { event: 1069, on: B, about: R1, since: start, count: 4 }
       - always: { for: 5m, expect: { group: G1, owner: A, state: Online } }
 
@@ -149,11 +149,11 @@ cases:
       - within: { time: 10s, expect: { group: G1, state: Offline } }
       - online: { group: G1 }
       - within: { time: 10s, expect: { group: G1, state: Online } }
-      - fault: { kind: crash, resource: R1 } # the polls of both come at the same instant
+      - fault: { kind: crash, resource: R1 } # both resources are polled at the same time
       - fault: { kind: crash, resource: R2 }
       - within: { time: 10s, expect: { group: G1, owner: B, state: Online } }
       - always: { for: 1m, expect: { group: G1, owner: B, state: Online } }
-      - fail: R1 # the second failover of two
+      - fail: R1 # the second of two allowed failovers
       - within: { time: 10s, expect: { group: G1, owner: C, state: Online } }
 
   - id: R-53-no-restart-where-it-may-not-run
@@ -163,7 +163,7 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: R1 }, { name: R2 }] }]
     steps:
       - set: { resource: R1, possibleOwners: [B] }
-      - always: { for: 1m, expect: { group: G1, owner: A, state: Online } } # what runs goes on
+      - always: { for: 1m, expect: { group: G1, owner: A, state: Online } } # online resources keep running
       - fail: R1
       - within: { time: 20s, expect: { group: G1, owner: B, state: Online } }
 
@@ -229,7 +229,7 @@ cases:
       - fail: R1
       - at: 2m
       - set: { resource: R1, threshold: 2 }
-      - fail: R1 # the third in fifteen minutes, two are tolerated
+      - fail: R1 # the third failure in 15 minutes exceeds the threshold of two
       - within: { time: 10s, expect: { group: G1, owner: B, state: Online } }
 
   - id: R-25-a-dependency-on-itself
@@ -248,7 +248,7 @@ cases:
       - within: { time: 10s, expect: { group: G1, state: Offline } }
       - refused: { step: { addDependency: { from: R1, on: R1 } }, code: resource.cycle }
       - refused: { step: { addDependency: { from: R1, on: R3 } }, code: resource.cycle }
-      - addDependency: { from: R3, on: R1 } # two ways to the same place are no ring
+      - addDependency: { from: R3, on: R1 } # two paths to one resource do not form a cycle
       - online: { resource: R3 }
       - within: { time: 10s, expect: { group: G1, state: Online } }
       - expect: { started: [R1, R2, R3] }
@@ -275,7 +275,7 @@ cases:
       - move: { group: G1, to: B }
       - wait: 5s
       - fault: { kind: power, node: A }
-      - always: { for: 7.1s, expect: { group: G1, ownerNot: B } } # nobody knows yet
+      - always: { for: 7.1s, expect: { group: G1, ownerNot: B } } # the failure is not detected yet
       - within: { time: 20s, expect: { group: G1, owner: B, state: Online } }
 
   - id: G-8-the-new-owner-dies-while-the-group-comes-online

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Models of clusters and topologies of failover, told by what becomes of the groups when nodes fail (T-1 to T-14).
+# Cluster models and failover topologies, tested by where groups move when nodes fail (T-1 to T-14).
 certification: [70-285.availability]
 cases:
   - id: T-1-one-node-restarts-and-has-nobody-to-fail-over-to
@@ -41,7 +41,7 @@ cases:
       - fault: { kind: power, node: A }
       - fault: { kind: power, node: B }
       - within: { time: 1m, expect: { group: G1, owner: C, state: Online } }
-      # The disk is the one thing that there is not twice.
+      # The quorum disk is the single point of failure.
       - fault: { kind: disk, resource: "Disk Q:" }
       - within: { time: 1m, expect: { node: C, service: Stopped } }
 
@@ -202,7 +202,7 @@ cases:
       - fault: { kind: power, node: A }
       - within: { time: 5m, expect: { group: EVS1, owner: B, state: Online } }
       - wait: 100m
-      # A hundred of the three hundred stay without their mail.
+      # Of the 300 users, 100 still cannot access their mailboxes.
       - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 10000 }
 
   - id: T-10-with-an-idle-node-both-keep-all-their-storage-groups

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# The only domain controller goes away under an Exchange that runs (O-47, O-52 to O-59).
+# The only domain controller becomes unavailable while Exchange is running (O-47, O-52 to O-59).
 certification: [70-284.directory]
 cases:
   - id: O-52-a-lone-domain-controller-that-is-away-is-noticed-minute-by-minute
@@ -12,13 +12,13 @@ cases:
       - expect: { event: 2103, on: A }
       - expect: { event: 9154, source: MSExchangeSA, on: A }
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 0 }
-      # One user in ten wants a new session in an hour.
+      # Each hour, one in ten users tries to start a new session.
       - within: { time: 4m, expect: { event: 2104, on: A } }
       - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1, atMost: 10 }
       - expect: { event: 2114, on: A, count: 0 }
       - within: { time: 11m, expect: { event: 2114, on: A, log: Application } }
       - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 60, atMost: 120 }
-      # From now on nobody gets new mail, and open sessions go on.
+      # From this point, no new mail is delivered, but existing sessions continue.
       - wait: 45m
       - expect: { group: EVS1, owner: A, state: Online }
       - expect: { event: 2114, on: A, count: 4 }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Which editions of Windows can be nodes of a cluster, and with which others (L-1 to L-4, L-45).
+# The Windows editions that support clustering, and which can be combined (L-1 to L-4, L-45).
 certification: [70-223.prepare-hardware]
 cases:
   - id: L-1-standard-edition-cannot-be-added

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# What stands in Event Viewer, and where: monitors, names, groups, the service (V-39 to V-53).
+# Events logged for Resource Monitors, network names, groups and the Cluster service (V-39 to V-53).
 certification: [70-223.cluster-service]
 cases:
   - id: V-39-a-stop-that-takes-too-long
@@ -116,7 +116,7 @@ cases:
     steps:
       - offline: { resource: N1 }
       - within: { time: 1m, expect: { resource: N1, state: Offline } }
-      - online: { resource: N1 } # it never had Kerberos, so there is no object
+      - online: { resource: N1 } # Kerberos was never enabled, so there is no computer object
       - within: { time: 1m, expect: { resource: N1, state: Online } }
       - offline: { resource: N1 }
       - within: { time: 1m, expect: { resource: N1, state: Offline } }
@@ -237,7 +237,7 @@ cases:
       - within: { time: 10s, expect: { event: 1205, source: ClusSvc, on: A, about: G1 } }
       - expect: { group: G1, state: Failed }
 
-  # Other sources
+  # Other event sources
   - id: V-50-a-password-that-was-changed-in-the-directory-alone
     cites: [V-50]
     given: { nodes: [A, B] }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# What stands in Event Viewer, and where: nodes, networks, addresses, names (V-2 to V-38).
+# Events logged for nodes, networks, IP addresses and network names (V-2 to V-38).
 certification: [70-223.cluster-service]
 cases:
   - id: V-2-a-node-that-is-cut-off-during-a-regroup-is-left-out

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# How a virtual server is built by hand, and how its resources are started, stopped and watched (E-11 to E-49).
+# Creating an Exchange Virtual Server manually, and starting, stopping and monitoring it (E-11 to E-49).
 certification: [70-284.prepare-clusters]
 cases:
   - id: E-11-the-system-attendant-depends-on-the-name-and-on-every-disk
@@ -24,7 +24,7 @@ cases:
           step:
             run: 'cluster res SA2 /create /group:EVS2 /type:"Microsoft Exchange System Attendant" /adddep:N2 /adddep:D2 /priv AdministrativeGroup="First Administrative Group" RoutingGroup="First Routing Group" DataDirectory=E:\Exchsrvr'
           code: resource.dependencyMissing
-      # The disk of the other virtual server is shared and still not this one's.
+      # This disk is shared, but it belongs to the other virtual server.
       - refused:
           step:
             run: 'cluster res SA2 /create /group:EVS2 /type:"Microsoft Exchange System Attendant" /adddep:N2 /adddep:D2 /adddep:D3 /priv AdministrativeGroup="First Administrative Group" RoutingGroup="First Routing Group" DataDirectory=G:\Exchsrvr'
@@ -40,12 +40,12 @@ cases:
       - expect: { resource: Routing (EVS1), state: Offline Pending }
       - expect: { resource: SMTP (EVS1), state: Offline Pending }
       - expect: { resource: HTTP (EVS1), state: Offline Pending }
-      # Only the store waits, for its full-text index.
+      # Only the Information Store has to wait, because its full-text index must stop first.
       - expect: { resource: Search (EVS1), state: Offline Pending }
       - within: { time: 3m, expect: { resource: SA (EVS1), state: Offline } }
       - online: { resource: IS (EVS1) }
       - within: { time: 3m, expect: { resource: IS (EVS1), state: Online } }
-      # Exchange 2003: no protocol hangs on the store, so none came with it.
+      # In Exchange 2003, the protocols do not depend on the Information Store and do not start with it.
       - expect: { resource: SMTP (EVS1), state: Offline }
       - expect: { started: [SA (EVS1), IS (EVS1)] }
 
@@ -69,7 +69,7 @@ cases:
       - within: { time: 2m, expect: { resource: SA (EVS1), state: Offline } }
       - expect: { resource: IS (EVS1), state: Offline }
       - expect: { resource: HTTP (EVS1), state: Offline }
-      # The disk depends on nothing, and name and address do not depend on it.
+      # The disk has no dependencies, and the network name and IP address do not depend on it.
       - expect: { resource: Name (EVS1), state: Online }
 
   - id: E-25-built-by-hand-from-the-empty-group-to-the-server-that-is-online
@@ -82,7 +82,7 @@ cases:
       - create: { group: EVS2 }
       - expect: { group: EVS2, state: Offline }
       - move: { group: EVS2, to: B }
-      # An address of no network, of another subnet, that somebody has.
+      # An address is rejected if its network is unknown, its subnet is wrong or it is already in use.
       - refused:
           step:
             {
@@ -100,7 +100,7 @@ cases:
             }
           code: address.taken
       - run: 'cluster res IP2 /create /group:EVS2 /type:"IP Address" /priv Address=10.1.0.202 SubnetMask=255.255.0.0 Network=public'
-      # A name that the network has already, as virtual server or as computer.
+      # A name is rejected if a virtual server or computer already uses it.
       - refused:
           step: { run: 'cluster res N2 /create /group:EVS2 /type:"Network Name" /adddep:IP2 /priv Name=EVS1' }
           code: name.taken
@@ -108,14 +108,14 @@ cases:
           step: { run: 'cluster res N2 /create /group:EVS2 /type:"Network Name" /adddep:IP2 /priv Name=B' }
           code: name.taken
       - run: 'cluster res N2 /create /group:EVS2 /type:"Network Name" /adddep:IP2 /priv Name=EVS2'
-      # The disk comes out of its own group.
+      # Move the disk out of its original group.
       - run: "cluster res D2 /move:EVS2"
       - expect: { exists: { type: Physical Disk, group: Disk Group 2 }, is: false }
       - online: { group: EVS2 }
       - within: { time: 1m, expect: { group: EVS2, state: Online } }
       - expect: { exists: { evs: EVS2 }, is: false }
       - run: 'cluster res SA2 /create /group:EVS2 /type:"Microsoft Exchange System Attendant" /adddep:N2 /adddep:D2 /priv AdministrativeGroup="First Administrative Group" RoutingGroup="First Routing Group" DataDirectory=E:\Exchsrvr'
-      # With it come the server in the directory and all else.
+      # Creating the System Attendant also creates the Active Directory object and the other resources.
       - expect: { exists: { evs: EVS2 }, is: true }
       - expect: { exchangeServers: [EVS1, EVS2] }
       - expect: { exists: { type: Microsoft Exchange Information Store, group: EVS2 }, is: true }
@@ -141,7 +141,7 @@ cases:
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
     steps:
       - set: { resource: IS (EVS1), looksAlive: 10m, isAlive: 10m }
-      # Between two of its turns, ten seconds apart.
+      # Inject the fault between two health checks, which run every 10 seconds.
       - wait: 25s
       - fault: { kind: hangs, resource: IS (EVS1) }
       - always: { for: 179s, expect: { resource: IS (EVS1), state: Online } }
@@ -171,7 +171,7 @@ cases:
       - wait: 10m
       - expect: { group: EVS1, state: Online }
       - expect: { group: EVS2, state: Online }
-      # Both had to start and replay; the hang was three minutes longer.
+      # Both stores had to restart and replay logs. The hang added three minutes of downtime.
       - expect: { lostUserMinutes: { evs: EVS1 }, atMost: 130 }
       - expect: { lostUserMinutes: { evs: EVS2 }, atLeast: 210 }
 
@@ -194,11 +194,11 @@ cases:
       - offline: { resource: IS (EVS1) }
       - always: { for: 179s, expect: { resource: IS (EVS1), state: Offline Pending } }
       - within: { time: 10s, expect: { resource: IS (EVS1), state: Offline } }
-      # It was ended, not stopped: the next start replays.
+      # The store was terminated, so it replays its logs at the next start.
       - online: { resource: IS (EVS1) }
       - always: { for: 46s, expect: { resource: IS (EVS1), state: Online Pending } }
       - within: { time: 2m, expect: { resource: IS (EVS1), state: Online } }
-      # With a longer one it stops in order, and the next start replays nothing.
+      # With a longer pending timeout, the store shuts down cleanly and needs no log replay.
       - set: { resource: IS (EVS1), pendingTimeout: 10m }
       - offline: { resource: IS (EVS1) }
       - wait: 299s
@@ -218,7 +218,7 @@ cases:
       - within: { time: 5m, expect: { resource: IS (EVS1), state: Online } }
       - always: { for: 3m, expect: { resource: IS (EVS2), state: Online Pending } }
       - within: { time: 3m, expect: { resource: IS (EVS2), state: Online } }
-      # Once replayed, they are committed.
+      # Replayed logs are committed and are not replayed again.
       - offline: { resource: IS (EVS2) }
       - within: { time: 2m, expect: { resource: IS (EVS2), state: Offline } }
       - online: { resource: IS (EVS2) }
@@ -228,7 +228,7 @@ cases:
     cites: [L-22, L-23, L-24, L-25, L-26, L-27]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
     steps:
-      # What there is for a protocol that is supported.
+      # A resource can be created for a supported protocol.
       - run: 'cluster res "POP3" /create /group:EVS1 /type:"Microsoft Exchange POP3 Server Instance"'
       - refused:
           step:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# The life of a virtual server after it was built: removed, forgotten, rebuilt, and Exchange taken off its nodes (E-36, E-38, E-67 to E-71, A-15, A-17).
+# Removing and rebuilding an Exchange Virtual Server, and uninstalling Exchange from its nodes (E-36, E-38,
+# E-67 to E-71, A-15, A-17).
 certification: [70-284.run-clusters]
 cases:
   - id: E-69-a-virtual-server-is-removed-offline-and-leaves-name-address-and-disk

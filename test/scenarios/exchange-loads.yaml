@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Where Exchange lies, what is asked of its resources, and how many clients a node carries.
+# Exchange file locations, resource health checks and client capacity per node.
 certification: [70-285.availability]
 cases:
   - id: E-3-program-files-lie-on-a-local-disk
@@ -23,7 +23,7 @@ cases:
     cites: [E-44, E-41, E-42]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
     steps:
-      # No answer at its port: only this protocol fails, when IsAliveTimeout is over.
+      # The port stops responding. After IsAliveTimeout expires, only this protocol resource fails.
       - fault: { kind: hangs, resource: SMTP (EVS1) }
       - always: { for: 170s, expect: { resource: SMTP (EVS1), state: Online } }
       - within: { time: 30s, expect: { resource: SMTP (EVS1), state: Failed } }
@@ -76,7 +76,7 @@ cases:
       - wait: 30m
       - expect: { processors: { node: A }, atLeast: 40, atMost: 40 }
       - expect: { processors: { node: B }, atMost: 10 }
-      # The survivor stays below eighty.
+      # Processor load on the surviving node does not exceed 80 percent.
       - fault: { kind: power, node: A }
       - wait: 30m
       - expect: { group: EVS1, state: Online, owner: B }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Exchange Setup: what it wants to find on a node before it copies anything (E-24, E-33 to E-39).
+# The prerequisites that Exchange Setup checks on a node before copying files (E-24, E-33 to E-39).
 certification: [70-284.prepare-clusters]
 cases:
   - id: E-33-setup-wants-the-windows-components-on-each-node

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Exchange 2000 and its upgrade (E-8 to E-21 in their column of 2000, E-76, E-77, Z-7, Z-8).
+# Exchange 2000 behavior and upgrades (the Exchange 2000 values of E-8 to E-21; E-76, E-77, Z-7, Z-8).
 certification: [70-285.upgrade]
 cases:
   - id: Z-7-in-exchange-2000-the-protocols-hang-on-the-store

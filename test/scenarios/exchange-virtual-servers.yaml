@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Exchange virtual servers: what they consist of, how they are built, where they may run (E-1 to E-66).
+# The components, creation and placement of Exchange Virtual Servers (E-1 to E-66).
 certification: [70-284.prepare-clusters, 70-284.run-clusters]
 cases:
   - id: E-1-the-virtual-server-is-the-unit-of-failover

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Failback and the order of a move (P-27 to P-34).
+# Failback and the sequence of steps in a group move (P-27 to P-34).
 certification: [70-293.plan-clusters]
 cases:
   - id: P-27-inside-the-window-failback-is-at-once
@@ -203,7 +203,7 @@ cases:
       - wait: 1m
       - within: { time: 5m, expect: { group: G1, owner: A, state: Online } }
 
-  # How a group moves
+  # Group moves
   - id: P-33-dependents-first-then-the-owner-then-dependencies-first
     cites: [P-33]
     given:

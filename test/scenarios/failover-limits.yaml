@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Thresholds of failover and what counts (P-1, P-2, P-7 to P-12).
+# Failover thresholds and the events that count toward them (P-1, P-2, P-7 to P-12).
 certification: [70-223.cluster-service]
 cases:
   - id: P-1-ten-failovers-and-no-more
@@ -220,4 +220,3 @@ cases:
       - always: { for: 5h, expect: { group: G1, owner: A, state: Failed } }
       - expect: { event: 1153, about: G1, count: 10 }
 
-  # Choice of the target

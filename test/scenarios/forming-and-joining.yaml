@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Nodes: forming, joining, eviction, the watchdog (N-23 to N-36).
+# Forming and joining a cluster, node eviction and hang detection (N-23 to N-36).
 certification: [70-293.recover-nodes]
 cases:
   - id: N-23-a-majority-node-set-waits-for-its-majority
@@ -71,7 +71,7 @@ cases:
       - within: { time: 30s, expect: { node: B, state: Down } }
       - run: { line: "cluster node B /evict", on: A }
       - expect: { node: B, state: Evicted }
-      - refused: { step: { startService: B } } # there is no configuration to start with
+      - refused: { step: { startService: B } } # B has no cluster configuration
       - add: B
       - within: { time: 10m, expect: { node: B, state: Up, nodeId: 3 } }
 
@@ -88,7 +88,7 @@ cases:
       - shutdown: N3
       - within: { time: 3m, expect: { node: N3, state: Down } }
       - evict: N3
-      - stopService: N1 # booted, its share still counts
+      - stopService: N1 # Windows is still running, so the node's share still counts
       - within: { time: 30s, expect: { node: N1, state: Down } }
       - always: { for: 3m, expect: { node: N4, state: Up, service: Running } }
       - expect: { group: G1, owner: N4, state: Online }
@@ -108,7 +108,7 @@ cases:
       - add: B
       - within: { time: 10m, expect: { node: B, state: Up, nodeId: 4 } }
       - fail: R1
-      - within: { time: 10s, expect: { group: G1, owner: C, state: Online } } # 1, 3, 4: C comes before B now
+      - within: { time: 10s, expect: { group: G1, owner: C, state: Online } } # C (ID 3) now precedes B (ID 4)
       - wait: 1m
       - fail: R1
       - within: { time: 10s, expect: { group: G1, owner: B, state: Online } }
@@ -169,7 +169,7 @@ cases:
       - fault: { kind: cut, network: public, between: [[A, B], [C]] }
       - within: { time: 1m, expect: { node: C, state: Down } }
       - evict: C
-      - within: { time: 5m, expect: { event: 1009, on: C } } # it goes on trying
+      - within: { time: 5m, expect: { event: 1009, on: C } } # the service keeps retrying
       - heal: { kind: cut, network: public }
       - within: { time: 3m, expect: { event: 1063, source: ClusSvc, on: C, since: start } }
       - refused:
@@ -200,11 +200,11 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: R1 }] }]
     steps:
       - fault: { kind: serviceHang, node: A }
-      - always: { for: 59s, expect: { node: A, state: Up, service: Running } } # the driver below goes on sending heartbeats
+      - always: { for: 59s, expect: { node: A, state: Up, service: Running } } # driver heartbeats continue
       - expect: { group: G1, owner: A, state: Online }
       - within: { time: 2s, expect: { node: A, service: Stopped } }
       - within: { time: 30s, expect: { group: G1, owner: B, state: Online } }
-      - within: { time: 3m, expect: { node: A, state: Up } } # and is started again by the Service Control Manager
+      - within: { time: 3m, expect: { node: A, state: Up } } # Service Control Manager restarts the service
 
   - id: N-34-a-short-hang-does-no-harm
     cites: [N-34]

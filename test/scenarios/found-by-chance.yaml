@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# What random runs found broken, in its shortest form.
+# Minimal regression scenarios for bugs that randomized runs found.
 cases:
   - id: P-34-a-service-that-answers-again-starts-what-fell-to-it-meanwhile
     cites: [P-34]

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# GOexchange maintains one virtual server, from one node.
+# GOexchange maintenance of one Exchange Virtual Server from one node.
 cases:
   - id: X-4-scenario-1-each-node-sees-one-virtual-server
     cites: [X-1, X-3, X-4, GX-46]

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# What the nodes are made of and how they reach their disks (L-45 to L-57, T-15 to T-18).
+# Node hardware and storage connectivity (L-45 to L-57, T-15 to T-18).
 certification: [70-223.prepare-hardware]
 cases:
   - id: T-15-a-parallel-bus-carries-two-nodes-and-no-third
@@ -75,7 +75,7 @@ cases:
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 0 }
       - fault: { kind: path, node: B }
       - wait: 1m
-      # Three seconds without an answer for all of them; nothing fails over.
+      # All users experience a three-second interruption, but no failover occurs.
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 30 }
       - expect: { group: EVS1, owner: A, state: Online }
       - heal: { kind: path, node: B }

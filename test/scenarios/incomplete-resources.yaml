@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# cluster.exe makes a resource first and completes it later; until then it fails when it is brought online.
+# cluster.exe creates a resource before configuring it. An incomplete resource fails to come online.
 certification: [70-223.cluster-service]
 cases:
   - id: C-4-a-network-name-is-made-in-four-lines

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# What happens later, by turns, or by somebody else, while a case goes on.
+# Delayed faults, intermittent faults and actions by colleagues during a scenario.
 cases:
   - id: a-fault-that-comes-later
     cites: [F-7]
@@ -17,7 +17,7 @@ cases:
       - { fault: { kind: power, node: A } }
       - { within: { time: 2m, expect: { node: B, state: Down } } }
 
-  # Two heartbeats are missed each time and never six in a row (W-5, W-6).
+  # Each interruption drops two heartbeats, so six are never missed in a row (W-5, W-6).
   - id: a-moody-cable
     cites: [W-5, W-6]
     given: { nodes: [A, B] }
@@ -45,7 +45,7 @@ cases:
       - { colleague: { in: 1m, step: { move: { group: G1, to: B } } } }
       - { always: { for: 5m, expect: { group: G1, owner: A, state: Online } } }
 
-  # The service has logged on with the old password and runs on; whoever starts it anew is kept out (F-25).
+  # The service logged on with the old password and keeps running, but it fails at the next start (F-25).
   - id: a-password-that-was-changed-long-ago
     cites: [F-25]
     given:

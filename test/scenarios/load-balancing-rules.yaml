@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Who answers which port of a load-balanced cluster (B-9 to B-16).
+# Port rules, which determine the NLB host that handles each port (B-9 to B-16).
 certification: [70-293.plan-balancing]
 cases:
   - id: B-12-what-no-rule-covers-goes-to-the-highest-priority
@@ -13,7 +13,7 @@ cases:
       - expect: { nlbHost: H1, port: 80, share: { atLeast: 0.33 } }
       - expect: { nlbHost: H2, port: 25, share: { atLeast: 1 } }
       - expect: { nlbHost: H1, port: 25, share: { atMost: 0 } }
-      # The default host gone, the next highest of those that have agreed.
+      # If the default host fails, the converged host with the next highest priority takes over.
       - fault: { kind: power, node: H2 }
       - within: { time: 10s, expect: { nlbHost: H1, port: 25, share: { atLeast: 1 } } }
       - expect: { nlbHost: H3, port: 25, share: { atMost: 0 } }

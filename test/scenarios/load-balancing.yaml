@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Network Load Balancing (B-1 to B-34) and what the two cluster techniques must not share (L-58, L-59).
+# Network Load Balancing (B-1 to B-34) and its incompatibilities with server clusters (L-58, L-59).
 certification: [70-293.run-balancing]
 cases:
   - id: B-1-every-host-filters-and-nobody-hands-out
@@ -8,7 +8,7 @@ cases:
     steps:
       - expect: { nlbHost: H1, state: Converged, share: { atLeast: 0.5, atMost: 0.5 } }
       - expect: { nlbHost: H2, state: Converged, share: { atLeast: 50, atMost: 50 } }
-      # No host is the dispatcher: whichever goes, the other takes all. The server cluster notices nothing.
+      # There is no dispatcher, so either host can take over all traffic. The server cluster is unaffected.
       - fault: { kind: power, node: H1 }
       - within: { time: 10s, expect: { nlbHost: H2, state: Converged, share: { atLeast: 1 } } }
       - expect: { nlbHost: H1, state: Unreachable, share: { atMost: 0 } }
@@ -52,7 +52,7 @@ cases:
     given: { nodes: [A], nlb: { hosts: [H1, H2] } }
     steps:
       - nlb: { do: addHost, host: H3 }
-      # Who was there goes on with its share until all have agreed.
+      # Existing hosts keep their share of the traffic until convergence completes.
       - expect: { nlbHost: H1, state: Converging, share: { atLeast: 0.5 } }
       - expect: { nlbHost: H3, state: Converging, share: { atMost: 0 } }
       - within: { time: 10s, expect: { nlbHost: H3, state: Converged, share: { atLeast: 0.33 } } }
@@ -81,7 +81,7 @@ cases:
       - always: { for: 10m, expect: { nlbHost: H3, state: Misconfigured, share: { atMost: 0 } } }
       - expect: { nlbHost: H1, state: Converging, share: { atLeast: 0.5, atMost: 0.5 } }
       - expect: { nlbHost: H2, state: Converging, share: { atLeast: 0.5, atMost: 0.5 } }
-      # The same on all hosts again: now they can agree.
+      # The port rules now match on all hosts, so they can converge.
       - nlb: { do: setPortRules, host: H3, portRules: [{ port: 443 }] }
       - within: { time: 10s, expect: { nlbHost: H3, state: Converged, share: { atLeast: 0.33 } } }
       - expect: { nlbHost: H1, state: Converged, share: { atMost: 0.34 } }
@@ -94,7 +94,7 @@ cases:
       - expect: { nlbHost: H2, state: Misconfigured }
       - never: { for: 10m, expect: { nlbHost: H1, state: Converged } }
       - expect: { nlbHost: H1, share: { atLeast: 0.5, atMost: 0.5 } }
-      # Without it the others agree.
+      # The cluster converges once the mismatched host is stopped.
       - run: { line: nlb stop, on: H2 }
       - within: { time: 10s, expect: { nlbHost: H1, state: Converged, share: { atLeast: 1 } } }
 
@@ -132,9 +132,9 @@ cases:
       - run: { line: "ping H1", on: H1 }
       - refused: { step: { run: { line: "ping H2", on: H1 } } }
       - refused: { step: { run: { line: "ping H1", on: H2 } } }
-      - run: { line: "ping H2", on: A } # everybody else reaches them
+      - run: { line: "ping H2", on: A } # other computers can still reach the hosts
       - run: { line: "ping A", on: H1 }
-      - nlb: { do: deleteHost, host: H2 } # its own hardware address is back
+      - nlb: { do: deleteHost, host: H2 } # restores the host's original MAC address
       - run: { line: "ping H2", on: H1 }
 
   - id: B-18-hosts-in-multicast-mode-hear-each-other
@@ -183,14 +183,14 @@ cases:
     steps:
       - fault: { kind: webHang, node: H1 }
       - always: { for: 10m, expect: { nlbHost: H1, state: Converged, share: { atLeast: 0.5 } } }
-      # Half of the browsers get no answer, until somebody takes the host out.
+      # Half of the browser users get no response until an administrator stops the host.
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 500 }
       - run: { line: nlb stop, on: H1 }
       - wait: 5s
       - expect: { nlbHost: H2, share: { atLeast: 1 } }
       - wait: 10m
       - expect: { lostUserMinutes: { evs: EVS1 }, atMost: 505 }
-      # A new start of the computer mends it.
+      # Restarting the computer clears the fault.
       - reboot: H1
       - within: { time: 15m, expect: { nlbHost: H1, state: Converged } }
       - wait: 10m
@@ -210,7 +210,7 @@ cases:
       - reboot: H1
       - within: { time: 15m, expect: { nlbHost: H1, state: Converged } }
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 0 }
-      # Without it half of them are cut off, until the other host has taken over.
+      # Without drainstop, half of the users are disconnected until the other host takes over.
       - run: { line: nlb stop, on: H1 }
       - wait: 10s
       - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 4, atMost: 5 }
@@ -233,7 +233,7 @@ cases:
     steps:
       - run: { line: nlb stop, on: H1 }
       - expect: { nlbHost: H1, state: Stopped, share: { atMost: 0 } }
-      # An order is known at once: nobody waits for heartbeats.
+      # A stop command starts convergence immediately, without waiting for missed heartbeats.
       - expect: { nlbHost: H2, state: Converging }
       - within: { time: 6s, expect: { nlbHost: H2, state: Converged, share: { atLeast: 1 } } }
       - run: { line: nlb start, on: H1 }
@@ -248,7 +248,7 @@ cases:
       - within: { time: 6s, expect: { nlbHost: H2, state: Converged, share: { atLeast: 1 } } }
       - expect: { nlbHost: H1, state: Draining }
       - within: { time: 10m, expect: { nlbHost: H1, state: Stopped } }
-      # Patched and restarted, it comes in again by itself.
+      # After it is patched and restarted, the host rejoins automatically.
       - reboot: H1
       - within: { time: 15m, expect: { nlbHost: H1, state: Converged, share: { atLeast: 0.5 } } }
 
@@ -327,7 +327,7 @@ cases:
     steps:
       - refused: { step: { nlb: { do: addHost, host: A } }, code: nlb.clusterMember }
       - refused: { step: { add: H1 }, code: nlb.onThisComputer }
-      # No longer a host, it may become a node.
+      # After it is removed from the NLB cluster, the computer can join the server cluster.
       - nlb: { do: deleteHost, host: H1 }
       - add: H1
       - within: { time: 20m, expect: { node: H1, state: Up } }

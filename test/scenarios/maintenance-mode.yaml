@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# The maintenance mode of disks (cluster res /maint): nobody asks whether the disk is alive while somebody works on it.
+# Disk maintenance mode (cluster res /maint), which suspends a disk's health checks.
 certification: [70-284.storage]
 cases:
   - id: C-4-a-disk-in-maintenance-mode-is-not-asked

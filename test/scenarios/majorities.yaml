@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Majority node sets, their shares and the witness (Q-4, Q-31 to Q-37).
+# Majority node sets, their file shares and the file share witness (Q-4, Q-31 to Q-37).
 certification: [70-293.plan-clusters]
 cases:
   - id: Q-32-two-nodes-none-may-fail
@@ -237,4 +237,3 @@ cases:
       - expect: { node: B, service: Running }
       - within: { time: 10s, expect: { quorum: {}, owner: B, held: true } }
 
-  # Forced quorum

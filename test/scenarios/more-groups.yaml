@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Groups: states, ownership, what stays offline (G-1 to G-12).
+# Group states, ownership and persistent offline state (G-1 to G-12).
 certification: [70-223.cluster-service]
 cases:
   - id: G-1-online-means-all
@@ -14,7 +14,7 @@ cases:
       - expect: { group: G1, state: Partially Online }
       - delete: { resource: R3 }
       - expect: { group: G1, state: Online }
-      - create: { resource: { name: R4 }, group: G1 } # new, so offline
+      - create: { resource: { name: R4 }, group: G1 } # new resources start offline
       - expect: { group: G1, state: Partially Online }
       - online: { resource: R4 }
       - within: { time: 10s, expect: { group: G1, state: Online } }
@@ -52,7 +52,7 @@ cases:
       - always: { for: 5m, expect: { group: G1, state: Failed } }
       - online: { resource: R2 }
       - wait: 10s
-      - expect: { group: G1, state: Failed } # one is enough
+      - expect: { group: G1, state: Failed } # one failed resource fails the group
       - online: { resource: R1 }
       - within: { time: 10s, expect: { group: G1, state: Online } }
 
@@ -85,7 +85,7 @@ cases:
       - offline: { resource: R3 }
       - within: { time: 10s, expect: { group: G1, state: Partially Online } }
       - offline: { resource: R1 }
-      - always: { for: 39s, expect: { group: G1, state: Pending } } # though R2 is online and R3 offline
+      - always: { for: 39s, expect: { group: G1, state: Pending } } # although R2 is online and R3 is offline
       - within: { time: 2s, expect: { group: G1, state: Partially Online } }
       - online: { group: G1 }
       - always: { for: 39s, expect: { group: G1, state: Pending } }
@@ -101,7 +101,7 @@ cases:
     steps:
       - offline: { resource: R3 }
       - within: { time: 10s, expect: { resource: R3, state: Offline } }
-      - fail: R1 # one resource fails, the group goes: with the healthy one and the one that is offline
+      - fail: R1 # the entire group fails over, including its healthy and offline resources
       - within: { time: 10s, expect: { group: G1, owner: B } }
       - expect: { resource: R1, owner: B }
       - expect: { resource: R2, owner: B }
@@ -134,7 +134,7 @@ cases:
           }
         - { name: G2, owner: A, resources: [{ name: R2 }] }
     steps:
-      - run: 'cluster res "Base" /moveto:"G2"' # and what hangs together with it
+      - run: 'cluster res "Base" /moveto:"G2"' # moves the entire dependency tree
       - move: { group: G2, to: B }
       - within: { time: 20s, expect: { group: G2, owner: B, state: Online } }
       - expect: { resource: Base, owner: B }
@@ -155,7 +155,7 @@ cases:
             - { name: Beside }
     steps:
       - move: { group: G1, to: B }
-      - always: { for: 29s, expect: { group: G1, owner: A } } # down in order, then over
+      - always: { for: 29s, expect: { group: G1, owner: A } } # goes offline cleanly before moving
       - expect: { resource: Top, state: Offline }
       - expect: { resource: Beside, state: Offline }
       - within: { time: 3s, expect: { group: G1, owner: B } }
@@ -181,7 +181,7 @@ cases:
       - fault: { kind: power, node: N1 }
       - within: { time: 15s, expect: { node: N1, state: Down } }
       - within: { time: 20s, expect: { groups: "G*", allState: Online } }
-      - expect: { groups: "G*", ownersAtLeast: 4 } # chance decides for each
+      - expect: { groups: "G*", ownersAtLeast: 4 } # each group's target is chosen at random
 
   - id: G-10-the-cluster-group-holds-the-core
     cites: [G-10, P-19]
@@ -192,7 +192,7 @@ cases:
       - expect: { exists: { group: Cluster Group }, type: Physical Disk, is: true }
       - refused: { step: { delete: { resource: Cluster Name } } }
       - refused: { step: { delete: { group: Cluster Group } } }
-      - offline: { resource: Cluster IP Address } # the name depends on it
+      - offline: { resource: Cluster IP Address } # Cluster Name depends on this resource
       - within: { time: 10s, expect: { group: Cluster Group, state: Partially Online } }
       - expect: { resource: Cluster Name, state: Offline }
       - expect: { quorum: {}, owner: A, held: true }
@@ -229,7 +229,7 @@ cases:
       - within: { time: 10s, expect: { group: G2, state: Offline } }
       - stopService: B
       - within: { time: 30s, expect: { node: B, state: Down } }
-      - stopService: A # takes G1 offline, but nobody asked for that
+      - stopService: A # takes G1 offline without changing its persistent state
       - within: { time: 30s, expect: { node: A, service: Stopped } }
       - startService: A
       - within: { time: 1m, expect: { group: G1, owner: A, state: Online } }
@@ -319,4 +319,4 @@ cases:
     steps:
       - expect: { groups: "W*B*", ownersAtLeast: 2, allState: Online }
       - expect: { groups: "* (*)", ownersAtLeast: 1, allState: Online }
-      - expect: { group: WEB, owner: node1, ownerNot: NODE2, ownerIn: [NODE1] } # names know no case
+      - expect: { group: WEB, owner: node1, ownerNot: NODE2, ownerIn: [NODE1] } # names are case-insensitive

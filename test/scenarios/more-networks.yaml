@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Roles and states of networks, heartbeats and regroup, the echo test (W-1 to W-44).
+# Network roles and states, heartbeats, regroup and the ICMP echo test (W-1 to W-44).
 certification: [70-223.prepare-hardware]
 cases:
   # Roles
@@ -224,7 +224,7 @@ cases:
       - heal: { kind: cut, network: public, between: [[A], [B]] }
       - within: { time: 100s, expect: { node: B, state: Up } }
 
-  # The echo test
+  # ICMP echo test
   - id: W-17-the-interface-that-nobody-outside-answers-is-at-fault
     cites: [W-17, W-18]
     given:
@@ -373,7 +373,7 @@ cases:
       - refused: { step: { set: { network: private, role: disabled } }, code: network.lastInternal }
       - refused: { step: { run: cluster network private /prop Role=0 }, code: 5066 }
 
-  # Splits
+  # Partitions
   - id: W-26-three-nodes-client-only-public-and-dead-private
     cites: [W-2, W-26]
     given:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Restart and pending policy (R-17 to R-19, R-39 to R-51).
+# Restart policies and pending timeouts (R-17 to R-19, R-39 to R-51).
 certification: [70-223.cluster-service]
 cases:
   - id: R-17-the-count-is-the-resources-own
@@ -14,7 +14,7 @@ cases:
       - within: { time: 10s, expect: { group: G1, owner: A, state: Online } }
       - fail: Base
       - within: { time: 10s, expect: { group: G1, owner: A, state: Online } }
-      - fail: Top # it was taken offline three times and has not failed once
+      - fail: Top # being taken offline three times did not count as failing
       - within: { time: 10s, expect: { group: G1, owner: A, state: Online } }
       - fail: Base
       - within: { time: 20s, expect: { group: G1, owner: B, state: Online } }
@@ -76,12 +76,12 @@ cases:
       - at: 14m
       - fail: R1
       - at: 15m
-      - wait: 1s # the first failure is outside now
+      - wait: 1s # the first failure is now outside the restart period
       - fail: R1
       - always: { for: 50s, expect: { resource: R1, owner: A } }
       - expect: { group: G1, owner: A, state: Online }
       - at: 16m
-      - fail: R1 # the fourth since 7 min
+      - fail: R1 # the fourth failure since minute 7
       - within: { time: 10s, expect: { group: G1, owner: B, state: Online } }
 
   - id: R-41-just-inside-of-the-period
@@ -233,12 +233,12 @@ cases:
       - fail: R1
       - at: 30s
       - fail: R1
-      - at: 61s # one in the window
+      - at: 61s # one earlier failure is within the period
       - fail: R1
-      - at: 91s # again one
+      - at: 91s # again, one earlier failure is within the period
       - fail: R1
       - always: { for: 20s, expect: { resource: R1, owner: A } }
       - expect: { group: G1, owner: A, state: Online }
-      - at: 112s # 61, 91 and 112
+      - at: 112s # the failures at 61, 91 and 112 s are all within the period
       - fail: R1
       - within: { time: 10s, expect: { group: G1, owner: B, state: Online } }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Nodes: states, pause, starts and ends (N-1 to N-21).
+# Node states, pausing, startup and shutdown (N-1 to N-21).
 certification: [70-223.cluster-service]
 cases:
   - id: N-1-an-up-node-may-host-groups
@@ -10,7 +10,7 @@ cases:
     steps:
       - expect: { node: A, state: Up, service: Running, nodeId: 1 }
       - expect: { node: B, state: Up, service: Running, nodeId: 2 }
-      - expect: { node: C, state: Down, service: Stopped, nodeId: 3 } # Down does not say why
+      - expect: { node: C, state: Down, service: Stopped, nodeId: 3 } # Down does not indicate the cause
       - expect: { node: D, state: Down, service: Stopped, nodeId: 4 }
       - expect: { group: G1, owner: B, state: Online }
       - move: { group: G1, to: A }
@@ -27,7 +27,7 @@ cases:
       - offline: { resource: R2 }
       - within: { time: 10s, expect: { resource: R2, state: Offline } }
       - create: { group: { name: G2 } }
-      - stopService: A # the paused node goes on with what has been changed while it was paused
+      - stopService: A # the paused node has received the changes made while it was paused
       - within: { time: 30s, expect: { node: A, state: Down } }
       - expect: { node: B, state: Paused, service: Running }
       - expect: { exists: { group: G2 }, is: true }
@@ -70,7 +70,7 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: R1 }] }]
     steps:
       - pause: A
-      - fail: R1 # the first of three failures that are otherwise mended in place
+      - fail: R1 # normally, the first three failures cause a restart on the same node
       - within: { time: 20s, expect: { group: G1, owner: B, state: Online } }
       - expect: { node: A, state: Paused }
 
@@ -140,7 +140,7 @@ cases:
       - fault: { kind: power, node: A }
       - within: { time: 30s, expect: { node: B, state: Down, service: Stopped } }
       - expect: { event: 1009, source: ClusSvc, on: B }
-      - within: { time: 2m, expect: { node: B, state: Up } } # the next try finds nobody, wins the quorum and forms
+      - within: { time: 2m, expect: { node: B, state: Up } } # the retry finds no sponsor and forms the cluster
       - expect: { event: 1061, source: ClusSvc, on: B }
 
   - id: N-16-a-node-is-rejected-by-a-cluster-without-quorum
@@ -165,7 +165,7 @@ cases:
       - startService: B
       - never: { for: 3m, expect: { node: B, state: Up } }
       - expect: { node: B, state: Down, service: Stopped }
-      - expect: { node: A, state: Up } # what runs already goes on
+      - expect: { node: A, state: Up } # a running node is unaffected
 
   - id: N-17-join-comes-before-form
     cites: [N-17, N-14]
@@ -190,7 +190,7 @@ cases:
       - expect: { node: B, state: Down }
       - expect: { event: 1009, source: ClusSvc, on: B }
       - heal: { kind: hba, node: B }
-      - within: { time: 90s, expect: { node: B, state: Up } } # it tries again every minute
+      - within: { time: 90s, expect: { node: B, state: Up } } # the service retries every minute
       - expect: { quorum: {}, owner: B, held: true }
 
   - id: N-19-pause-and-resume

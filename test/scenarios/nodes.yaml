@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Nodes: pause, resume, stop, evict (N-1 to N-33).
+# Pausing, resuming, stopping and evicting nodes (N-1 to N-33).
 certification: [70-293.recover-nodes]
 cases:
   - id: N-6-pausing-moves-nothing
@@ -142,14 +142,14 @@ cases:
     cites: [N-21, F-7, N-14]
     given: { nodes: [A, B, C] }
     steps:
-      - powerOn: B # it runs; nothing is to be done, least of all a shutdown
+      - powerOn: B # B is already running, so this must have no effect
       - always: { for: 3m, expect: { node: B, state: Up } }
       - fault: { kind: power, node: B }
       - fault: { kind: power, node: C }
       - within: { time: 12s, expect: { node: C, state: Down } }
-      - heal: { kind: power, node: B } # the power is back, the machine starts
+      - heal: { kind: power, node: B } # restores power so that the server can start
       - powerOn: B
-      - powerOn: C # one word for both
+      - powerOn: C # powerOn both restores power and starts the server
       - within: { time: 10m, expect: { node: B, state: Up } }
       - within: { time: 1m, expect: { node: C, state: Up } }
 
@@ -173,6 +173,6 @@ cases:
     steps:
       - shutdown: B
       - within: { time: 1m, expect: { node: B, state: Down } }
-      - powerOn: B # pressed as soon as the machine is off
+      - powerOn: B # presses the power button as soon as the server is off
       - never: { for: 30s, expect: { node: B, state: Up } }
       - within: { time: 10m, expect: { node: B, state: Up } }

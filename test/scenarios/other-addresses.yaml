@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Other masks and addresses on the nodes (I-1 to I-9).
+# Changing IP addresses and subnet masks on nodes (I-1 to I-9).
 certification: [70-284.directory]
 cases:
   - id: I-1-the-cluster-learns-a-subnet-at-once
@@ -12,7 +12,7 @@ cases:
       - connection: { node: B, network: private, address: 10.20.0.2, mask: 255.255.255.0 }
       - expect: { network: private (1), state: Up }
       - expect: { interface: { node: B, network: private (1) }, state: Up }
-      # The old one went with its last adapter, so that nobody knows its name.
+      # The old network was deleted when its last adapter left, so its name is no longer valid.
       - refused: { step: { run: cluster network private /prop Role=1 }, code: network.unknown }
       - run: cluster network "private (1)" /prop Role=1
 
@@ -34,7 +34,7 @@ cases:
       - expect: { resource: Cluster IP Address, state: Failed }
       - expect: { node: A, state: Up }
       - expect: { node: B, state: Up }
-      # The cure is one field.
+      # The fix is to correct the resource's subnet mask.
       - offline: { group: G1 }
       - wait: 10s
       - run: cluster res IP1 /priv SubnetMask=255.255.128.0
@@ -79,7 +79,7 @@ cases:
       - connection: { node: A, network: public, mask: 255.255.128.0 }
       - expect: { network: public, state: Up }
       - expect: { network: public (1), state: Up }
-      # The address goes where its network is, by itself.
+      # The IP Address resource automatically fails over to the node that is connected to its network.
       - within: { time: 1m, expect: { group: G1, owner: B, state: Online } }
       - move: { group: G1, to: A }
       - within: { time: 10s, expect: { event: 1048, about: IP1, on: A } }

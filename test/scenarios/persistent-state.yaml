@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# PersistentState as a person writes it (G-11, R-45).
+# Setting the PersistentState property manually (G-11, R-45).
 certification: [70-223.cluster-service]
 cases:
   - id: G-11-a-group-with-false-is-left-down-when-the-cluster-forms
@@ -11,7 +11,7 @@ cases:
         - { name: G2, owner: A, resources: [{ name: R3 }] }
     steps:
       - run: cluster group "G1" /prop PersistentState=0
-      - always: { for: 2m, expect: { group: G1, state: Online } } # writing it stops nothing
+      - always: { for: 2m, expect: { group: G1, state: Online } } # setting it does not stop the group
       - stopService: B
       - within: { time: 30s, expect: { node: B, state: Down } }
       - stopService: A
@@ -83,7 +83,7 @@ cases:
       - create: { group: { name: G1, resources: [{ name: Unset }, { name: "No" }] } }
       - run: cluster group "G1" /prop PersistentState=1
       - run: cluster resource "No" /prop PersistentState=0
-      - always: { for: 1m, expect: { group: G1, state: Offline } } # writing it starts nothing
+      - always: { for: 1m, expect: { group: G1, state: Offline } } # setting it does not start the group
       - stopService: A
       - within: { time: 30s, expect: { node: A, service: Stopped } }
       - startService: A

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# POP3 and IMAP4: made by hand, and started only where their service is not disabled (E-18, E-19, E-23).
+# POP3 and IMAP4 resources are created manually and require an enabled service (E-18, E-19, E-23).
 certification: [70-284.protocols]
 cases:
   - id: E-18-pop3-is-made-by-hand-and-needs-its-service

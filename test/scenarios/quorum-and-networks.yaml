@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Arbitration, heartbeat, interfaces (Q-13 to Q-30, W-5 to W-20).
+# Quorum arbitration, heartbeats and network interfaces (Q-13 to Q-30, W-5 to W-20).
 certification: [70-293.plan-clusters]
 cases:
   - id: Q-18-a-dead-owner-loses-the-quorum

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Kinds of quorum and their change (Q-1 to Q-5).
+# Quorum models and switching between them (Q-1 to Q-5).
 certification: [70-293.plan-clusters]
 cases:
   - id: Q-1-a-local-quorum-makes-a-cluster-of-one
@@ -104,7 +104,7 @@ cases:
       - refused: { step: { run: cluster /quorum:DR }, code: 5004 }
       - expect: { quorum: {}, owner: A, held: true }
 
-  # Arbitration for the disk
+  # Quorum disk arbitration
 
   - id: Q-22-the-quorum-depends-on-nothing
     cites: [Q-22]

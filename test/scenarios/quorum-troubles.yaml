@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Lost, corrupt and full quorums (Q-46 to Q-50).
+# Lost, corrupt and full quorum disks (Q-46 to Q-50).
 certification: [70-293.recover-nodes]
 cases:
   - id: Q-46-without-its-disk-the-cluster-goes-down-although-data-disks-are-healthy
@@ -98,7 +98,7 @@ cases:
     steps:
       - fault: { kind: path, node: B }
       - always: { for: 5m, expect: { group: G1, owner: B, state: Online } }
-      - fault: { kind: hba, node: B } # what is left of it
+      - fault: { kind: hba, node: B } # fails the remaining storage path
       - within: { time: 3m, expect: { group: G1, owner: A, state: Online } }
       - heal: { kind: hba, node: B }
       - move: { group: G1, to: B }

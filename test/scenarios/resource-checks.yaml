@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Resources: monitors, polls, owners, types (R-28 to R-38, R-52 to R-58).
+# Resource Monitors, health checks, possible owners and resource types (R-28 to R-38, R-52 to R-58).
 certification: [70-223.cluster-service]
 cases:
   - id: R-28-a-separate-monitor-takes-effect-at-the-next-start
@@ -9,10 +9,10 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: R1 }] }]
     steps:
       - set: { resource: R1, separateMonitor: true }
-      - fault: { kind: monitorCrash, node: A } # it still runs in the shared monitor
+      - fault: { kind: monitorCrash, node: A } # the resource is still in the shared monitor
       - expect: { event: 1069, about: R1, count: 1 }
       - within: { time: 20s, expect: { group: G1, owner: A, state: Online } }
-      - fault: { kind: monitorCrash, node: A } # its restart was in a monitor of its own
+      - fault: { kind: monitorCrash, node: A } # the resource restarted in a separate monitor
       - always: { for: 1m, expect: { resource: R1, state: Online } }
 
   - id: R-28-private-properties-want-the-resource-offline
@@ -60,7 +60,7 @@ cases:
       - wait: 5.5s # between two polls
       - fault: { kind: sick, resource: R1, seenBy: looksAlive }
       - always: { for: 4.4s, expect: { resource: R1, state: Online } }
-      - within: { time: 200ms, expect: { resource: R1, state: Failed } } # the thorough check is called at once
+      - within: { time: 200ms, expect: { resource: R1, state: Failed } } # IsAlive runs immediately
       - expect: { event: 1069, source: ClusSvc, on: A, about: R1, count: 1 }
 
   - id: R-32-the-thorough-check-comes-every-60-seconds
@@ -73,7 +73,7 @@ cases:
       - within: { time: 10s, expect: { resource: R1, state: Offline } }
       - online: { resource: R1 }
       - within: { time: 10s, expect: { resource: R1, state: Online } }
-      - wait: 61s # just missed
+      - wait: 61s # just after a poll
       - fault: { kind: sick, resource: R1, seenBy: isAlive }
       - always: { for: 58s, expect: { resource: R1, state: Online } }
       - within: { time: 2s, expect: { resource: R1, state: Failed } }
@@ -131,7 +131,7 @@ cases:
       - fault: { kind: sick, resource: Base, seenBy: isAlive }
       - within: { time: 60s, expect: { event: 1069, about: Base, count: 1 } }
       - within: { time: 10s, expect: { group: G1, owner: A, state: Online } }
-      - always: { for: 5m, expect: { group: G1, owner: A, state: Online } } # the sick process is gone
+      - always: { for: 5m, expect: { group: G1, owner: A, state: Online } } # the faulty process has exited
       - expect: { event: 1069, since: start, count: 1 }
 
   - id: R-36-a-store-that-crashes-signals-at-once
@@ -139,7 +139,7 @@ cases:
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
     steps:
       - fault: { kind: crash, resource: "IS (EVS1)" }
-      - within: { time: 1s, expect: { resource: "IS (EVS1)", stateNot: Online } } # no poll is waited for
+      - within: { time: 1s, expect: { resource: "IS (EVS1)", stateNot: Online } } # detected without polling
       - expect: { event: 1069, on: A, about: "IS (EVS1)", count: 1 }
       - within: { time: 5m, expect: { group: EVS1, owner: A, state: Online } }
 
@@ -328,7 +328,7 @@ cases:
             - { name: NN2, type: Network Name, dependsOn: [IP2], requireDns: true, restart: false }
     steps:
       - fault: { kind: dns }
-      - always: { for: 1m, expect: { groups: "G*", allState: Online } } # what is online stays online
+      - always: { for: 1m, expect: { groups: "G*", allState: Online } } # online groups are unaffected
       - offline: { resource: NN1 }
       - offline: { resource: NN2 }
       - within: { time: 10s, expect: { resource: NN2, state: Offline } }

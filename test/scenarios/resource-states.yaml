@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Resources: states, order, dependents (R-3 to R-27).
+# Resource states, start and stop order, and dependencies (R-3 to R-27).
 certification: [70-223.cluster-service]
 cases:
   - id: R-3-states-on-the-way-up-and-down
@@ -33,7 +33,7 @@ cases:
       - expect: { resource: R1, state: Failed }
       - expect: { event: 1069, source: ClusSvc, on: A, about: R1, since: start, count: 1 }
       - expect: { event: 1069, about: R2, since: start, count: 0 }
-      - refused: { step: { fail: R2 }, code: resource.notOnline } # only what is online can fail
+      - refused: { step: { fail: R2 }, code: resource.notOnline } # only online resources can fail
 
   - id: R-10-a-failed-resource-comes-online-on-request
     cites: [R-10, R-50]
@@ -51,7 +51,7 @@ cases:
       - fail: Base
       - within: { time: 5s, expect: { resource: Top, state: Offline } }
       - always: { for: 30m, expect: { resource: Base, state: Failed } }
-      - online: { resource: Top } # brings what it depends on along, failed or not
+      - online: { resource: Top } # also starts its dependencies, including failed ones
       - within: { time: 10s, expect: { group: G1, owner: A, state: Online } }
       - expect: { started: [Base, Top] }
 
@@ -161,7 +161,7 @@ cases:
             - { name: Top, dependsOn: [Left, Right] }
     steps:
       - offline: { group: G1 }
-      - always: { for: 29s, expect: { resource: Base, stateNot: Offline } } # it waits for Right
+      - always: { for: 29s, expect: { resource: Base, stateNot: Offline } } # Base waits for Right
       - within: { time: 5s, expect: { group: G1, state: Offline } }
       - online: { group: G1 }
       - always: { for: 39s, expect: { resource: Top, state: Online Pending } }
@@ -189,7 +189,7 @@ cases:
       - always: { for: 5m, expect: { resource: Other, state: Online, owner: A } }
       - expect: { event: 1069, about: Top, since: start, count: 0 }
       - online: { resource: Base }
-      - within: { time: 15s, expect: { group: G1, owner: A, state: Online } } # what it took away it brings back
+      - within: { time: 15s, expect: { group: G1, owner: A, state: Online } } # dependents are restarted too
 
   - id: R-22-who-was-offline-stays-offline
     cites: [R-22, R-24, G-12]
@@ -222,7 +222,7 @@ cases:
       - online: { resource: Top }
       - wait: 50s
       - fail: Base
-      - never: { for: 60s, expect: { resource: Top, state: Online } } # it begins anew on the restarted Base
+      - never: { for: 60s, expect: { resource: Top, state: Online } } # Top starts over after Base restarts
       - within: { time: 10s, expect: { group: G1, owner: A, state: Online } }
       - expect: { event: 1069, about: Top, since: start, count: 0 }
 
@@ -239,7 +239,7 @@ cases:
             - { name: S3, behaviour: { onlineAfter: 30s, offlineAfter: 30s } }
     steps:
       - offline: { group: G1 }
-      - within: { time: 31s, expect: { group: G1, state: Offline } } # not one after the other
+      - within: { time: 31s, expect: { group: G1, state: Offline } } # the resources stop in parallel
       - online: { group: G1 }
       - within: { time: 31s, expect: { group: G1, state: Online } }
       - expect: { started: { together: [S1, S2, S3] } }
@@ -291,5 +291,5 @@ cases:
       - within: { time: 5s, expect: { resource: R1, state: Failed, owner: A } }
       - within: { time: 2s, expect: { resource: R1, state: Online } }
       - fail: R1
-      - within: { time: 1s, expect: { resource: R1, state: Failed } } # the restart has begun at this very instant
+      - within: { time: 1s, expect: { resource: R1, state: Failed } } # the restart begins at the same time
       - never: { for: 30s, expect: { resource: R1, state: Failed } }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Resource types: polling intervals for all resources without their own (R-31 to R-33).
+# Polling intervals that resources inherit from their resource type (R-31 to R-33).
 certification: [70-223.cluster-service]
 cases:
   - id: R-31-resources-without-a-value-follow-their-type
@@ -11,7 +11,7 @@ cases:
       - run: cluster restype "Generic Application" /prop LooksAlivePollInterval=120000
       - wait: 5m
       - fault: { kind: crash, resource: Follows }
-      - always: { for: 30s, expect: { resource: Follows, state: Online } } # nobody has asked yet
+      - always: { for: 30s, expect: { resource: Follows, state: Online } } # it has not been polled yet
       - within: { time: 90s, expect: { event: 1069, about: Follows } }
       - within: { time: 30s, expect: { group: G1, state: Online } }
       - fault: { kind: crash, resource: Own }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Resources and groups: states, order, restart policy (R-3 to R-50, G-1 to G-12).
+# Resource and group states, start order and restart policies (R-3 to R-50, G-1 to G-12).
 certification: [70-223.cluster-service]
 cases:
   - id: R-20-dependencies-come-first

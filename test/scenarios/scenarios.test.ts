@@ -15,7 +15,7 @@ function casesOf(text: string, name = 'cases.yaml') {
 describe.each(readdirSync(folder).filter((name) => name.endsWith('.yaml')))('%s', (name) => {
   const read = casesOf(readFileSync(new URL(name, folder), 'utf8'), name);
   const cases = read.ok ? read.value : [];
-  it('can be read, and each case cites what it is about', () => {
+  it('parses, and every scenario cites at least one fact', () => {
     expect(read).toMatchObject({ ok: true });
     for (const { id, cites = [] } of cases) expect(cites, id).not.toEqual([]);
   });
@@ -27,14 +27,14 @@ describe.each(readdirSync(folder).filter((name) => name.endsWith('.yaml')))('%s'
 const oneCase = (steps: string, given = 'nodes: [A, B]'): string =>
   `cases:\n  - id: X\n    given: { ${given} }\n    steps:\n${steps}`;
 
-/** The codes of what is wrong with a file, with their places. */
+/** Returns the line, path and code of each error in a scenario file. */
 function wrong(text: string): readonly string[] {
   const read = casesOf(text);
   return read.ok ? [] : read.error.map(({ line, path, code }) => `${line} ${path} ${code}`);
 }
 
-describe('a file of cases', () => {
-  it('is refused for a word that nobody knows, with line and the word that was meant', () => {
+describe('scenario file validation', () => {
+  it('reports an unknown key with its line and a suggested correction', () => {
     const read = casesOf(oneCase('      - puase: B\n'));
     expect(read).toMatchObject({
       ok: false,
@@ -43,41 +43,41 @@ describe('a file of cases', () => {
   });
 
   it.each([
-    ['a name that is not given', '      - pause: C\n', ['5 cases[0].steps[0].pause name.unknownMeant']],
-    ['two deeds in one step', '      - { pause: A, resume: A }\n', ['5 cases[0].steps[0] step.one']],
-    ['a request for nothing', '      - online: {}\n', ['5 cases[0].steps[0].online step.one']],
+    ['an undefined name', '      - pause: C\n', ['5 cases[0].steps[0].pause name.unknownMeant']],
+    ['two actions in one step', '      - { pause: A, resume: A }\n', ['5 cases[0].steps[0] step.one']],
+    ['an action without a target', '      - online: {}\n', ['5 cases[0].steps[0].online step.one']],
     [
-      'a state of another kind of thing',
+      'a state that does not apply to the object',
       '      - expect: { node: A, state: Online }\n',
       ['5 cases[0].steps[0].expect.state name.unknown'],
     ],
     [
-      'an expectation of nothing',
+      'an expectation without a subject',
       '      - expect: { state: Up }\n',
       ['5 cases[0].steps[0].expect expect.one'],
     ],
-    ['a span without unit', '      - wait: "5"\n', ['5 cases[0].steps[0].wait value.format']],
+    ['a duration without a unit', '      - wait: "5"\n', ['5 cases[0].steps[0].wait value.format']],
     [
-      'a fault that does not say what it hits',
+      'a fault without a target',
       '      - fault: { kind: sick }\n',
       ['5 cases[0].steps[0].fault key.missing'],
     ],
-  ])('is refused for %s', (_what, steps, found) => {
+  ])('rejects %s', (_what, steps, found) => {
     expect(wrong(oneCase(steps))).toEqual(found);
   });
 
-  it('is refused whole when one case is wrong, and when two have one id', () => {
+  it('rejects the entire file if two scenarios have the same ID', () => {
     const twice = `${oneCase('      - wait: 1s\n')}  - id: X\n    given: { nodes: [A] }\n    steps: [{ wait: 1s }]\n`;
     expect(wrong(twice)).toEqual(['6 cases[1].id name.duplicate']);
   });
 
-  it('is described by the JSON Schema that editors get', () => {
+  it('matches the published JSON Schema', () => {
     const written = readFileSync(new URL('../../public/scenario.schema.json', import.meta.url), 'utf8');
     expect(JSON.parse(written)).toEqual(JSON.parse(JSON.stringify(scenarioJsonSchema())));
   });
 });
 
-describe('a case', () => {
+describe('scenario runner', () => {
   const failureOf = (steps: string, given?: string) => {
     const read = casesOf(oneCase(steps, given));
     if (!read.ok) throw new Error(JSON.stringify(read.error));
@@ -86,7 +86,7 @@ describe('a case', () => {
     return runCase(only).failure;
   };
 
-  it('fails at the first step that is not so, and says how it was', () => {
+  it('stops at the first failing step and reports the actual state', () => {
     const failure = failureOf('      - wait: 90s\n      - expect: { node: B, state: Down }\n');
     expect(failure).toMatchObject({ step: 2, was: 'node B is Up', atMs: 90_000 });
   });
@@ -98,17 +98,21 @@ describe('a case', () => {
       '      - pause: B\n      - always: { for: 5s, expect: { node: B, state: Up } }\n',
       'node B is Paused',
     ],
-    ['never', '      - never: { for: 5s, expect: { node: B, state: Up } }\n', 'it became so'],
-    ['refused', '      - refused: { step: { pause: B } }\n', 'it is allowed'],
+    ['never', '      - never: { for: 5s, expect: { node: B, state: Up } }\n', 'the condition became true'],
+    ['refused', '      - refused: { step: { pause: B } }\n', 'the step was accepted'],
     ['event', '      - expect: { event: 1135 }\n', 'event 1135 was not logged'],
-    ['at', '      - wait: 5s\n      - at: 1s\n', 'that instant has passed: it is 5000 ms'],
-  ])('can fail in %s', (_word, steps, was) => {
+    [
+      'at',
+      '      - wait: 5s\n      - at: 1s\n',
+      'the specified time has already passed (current time: 5000 ms)',
+    ],
+  ])('reports a failing "%s" step', (_word, steps, was) => {
     expect(failureOf(steps)).toMatchObject({ was });
   });
 
-  it('changes nothing by a step that is refused, whatever it asked for before', () => {
+  it('rolls back the entire step if any part of it is rejected', () => {
     const given = 'nodes: [A, B], groups: [{ name: G, owner: A, resources: [{ name: R1 }, { name: R2 }] }]';
-    // The threshold could be set, the dependency of a resource that is online could not (R-25, R-30a).
+    // The threshold change is valid, but an online resource cannot gain a dependency (R-25, R-30a).
     const half = '{ resource: R1, threshold: 0, dependsOn: [R2] }';
     const outcome = (step: string) =>
       failureOf(
@@ -119,7 +123,7 @@ describe('a case', () => {
     expect(outcome('      - set: { resource: R1, threshold: 0 }\n')).toMatchObject({ step: 4 });
   });
 
-  it('counts a state that a resource leaves at the same instant', () => {
+  it('detects a transient state that a resource enters and leaves at the same timestamp', () => {
     const given = 'nodes: [A, B], groups: [{ name: G, owner: A, resources: [{ name: R1 }] }]';
     const crash = '      - fault: { kind: crash, resource: R1 }\n';
     const onceCrashed = (step: string) => failureOf(`${crash}      - ${step}\n`, given);
@@ -134,7 +138,7 @@ describe('a case', () => {
     ).not.toBeNull();
   });
 
-  it('may write out what is so by itself', () => {
+  it('accepts explicitly specified default values', () => {
     const resource =
       '{ name: R1, type: Generic Application, dependsOn: [], possibleOwners: [], restart: true }';
     const group = `{ name: G, owner: A, preferredOwners: [], antiAffinity: [], failback: prevent, resources: [${resource}] }`;
@@ -143,17 +147,17 @@ describe('a case', () => {
     expect(failureOf(moved, `nodes: [A, B], groups: [${group}]`)).toBeNull();
   });
 
-  it('cannot begin with what no command reaches', () => {
+  it('rejects an initial state that commands cannot produce', () => {
     const given =
       'nodes: [A, B], groups: [{ name: G, owner: A, resources: [{ name: N, type: Network Name }] }]';
     expect(failureOf('      - wait: 1s\n', given)).toMatchObject({
       step: 0,
-      was: 'createResource is refused: resource.dependencyMissing (IP Address)',
+      was: 'createResource was rejected: resource.dependencyMissing (IP Address)',
     });
   });
 });
 
-describe('a load-balanced cluster', () => {
+describe('NLB scenarios', () => {
   const failureOf = (given: string, steps: string) => {
     const read = casesOf(oneCase(steps, given));
     if (!read.ok) throw new Error(JSON.stringify(read.error));
@@ -161,27 +165,25 @@ describe('a load-balanced cluster', () => {
   };
   const two = 'nodes: [A], nlb: { hosts: [H1, H2] }';
 
-  it('is given without a server cluster too, and its shares can be wrong', () => {
+  it('can run without a server cluster and report unmet host expectations', () => {
     const share = '      - expect: { nlbHost: H1, share: { atLeast: 0.6 } }\n';
     expect(failureOf('nodes: [], nlb: { hosts: [H1, H2] }', share)).toBe(
-      'host H1 takes 50 per cent of port 0',
+      'host H1 handles 50% of the traffic on port 0',
     );
-    expect(failureOf(two, '      - expect: { nlbHost: H1, share: { atMost: 49 } }\n')).toContain(
-      '50 per cent',
-    );
+    expect(failureOf(two, '      - expect: { nlbHost: H1, share: { atMost: 49 } }\n')).toContain('50%');
     expect(failureOf(two, '      - expect: { nlbHost: H1, state: Stopped }\n')).toBe('host H1 is Converged');
     expect(failureOf(two, '      - expect: { nlbHost: A, state: Stopped }\n')).toBe(
-      'there is no load-balanced host A',
+      'NLB host A does not exist',
     );
   });
 
-  it('cannot be on the nodes of a server cluster (L-59)', () => {
+  it('cannot use server cluster nodes as hosts (L-59)', () => {
     expect(failureOf('nodes: [A], nlb: { hosts: [A] }', '      - wait: 1s\n')).toBe(
-      'createNlbCluster is refused: nlb.clusterMember (A)',
+      'createNlbCluster was rejected: nlb.clusterMember (A)',
     );
   });
 
-  it('is what a case without nodes is about', () => {
+  it('must define an NLB cluster if they have no nodes, and can refer only to known hosts', () => {
     expect(wrong(oneCase('      - wait: 1s\n', 'nodes: []'))).toEqual(['3 cases[0].given.nodes key.missing']);
     expect(wrong(oneCase('      - expect: { nlbHost: H3, state: Stopped }\n', two))).toEqual([
       '5 cases[0].steps[0].expect.nlbHost name.unknownMeant',
@@ -189,7 +191,7 @@ describe('a load-balanced cluster', () => {
   });
 });
 
-describe('scenario at the command line', () => {
+describe('scenario command', () => {
   const said = async (...words: readonly string[]) => {
     const lines: string[] = [];
     const add = (text: string) => void lines.push(text);
@@ -197,7 +199,7 @@ describe('scenario at the command line', () => {
     return { code, text: lines.join('\n') };
   };
 
-  it('runs one case of a folder and gives it as data', async () => {
+  it('runs a single scenario from a folder and prints JSON', async () => {
     const { code, text } = await said(
       'test/scenarios',
       '--only',
@@ -210,7 +212,7 @@ describe('scenario at the command line', () => {
     ]);
   });
 
-  it('ends with 2 for files and cases that are not there', async () => {
+  it('exits with code 2 if a file or scenario is missing', async () => {
     expect(await said('nowhere.yaml')).toMatchObject({ code: 2 });
     expect(await said('test/scenarios', '--only', 'N-0')).toMatchObject({ code: 2 });
     expect(await said()).toMatchObject({ code: 2 });

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Shared disks before and in a cluster (7.2, 7.4, 7.5).
+# Shared disks before and after they are added to a cluster.
 certification: [70-223.prepare-hardware]
 cases:
   - id: L-14-a-volume-in-a-folder-needs-no-letter
@@ -10,7 +10,7 @@ cases:
       spareDisks: [new]
     steps:
       - disks: { do: initialise, node: A, disk: 3 }
-      # C and D are every server's own, Q is the quorum's, E the first disk's.
+      # C: and D: are local drives on every server, Q: is the quorum disk, and E: is the first data disk.
       - refused: { step: { disks: { do: format, node: A, disk: 3, letter: C } }, code: letter.taken }
       - refused: { step: { disks: { do: format, node: A, disk: 3, letter: Q } }, code: letter.taken }
       - refused: { step: { disks: { do: format, node: A, disk: 3, letter: E } }, code: letter.taken }
@@ -36,14 +36,14 @@ cases:
       - disks: { do: initialise, node: A, disk: 3 }
       - disks: { do: format, node: A, disk: 3, folder: 'E:\Logs' }
       - wait: 2m
-      # In a group of its own the mount point is not valid, and the log says so.
+      # A mount point in a separate group is invalid, and an event is logged.
       - create: { resource: { name: D2, type: Physical Disk, disk: 'E:\Logs' }, group: G2 }
       - online: { resource: D2 }
       - within: { time: 1m, expect: { event: 1183, on: A, source: ClusSvc } }
       - offline: { resource: D2 }
       - within: { time: 1m, expect: { resource: D2, state: Offline } }
       - delete: { resource: D2 }
-      # In the group of its host, but without a dependency, it comes online although its host is not.
+      # In the host disk's group but without a dependency, it comes online while the host disk is offline.
       - create: { resource: { name: D3, type: Physical Disk, disk: 'E:\Logs' }, group: G1 }
       - offline: { resource: D1 }
       - wait: 1m
@@ -51,7 +51,7 @@ cases:
       - within: { time: 1m, expect: { event: 1183, on: A, count: 2 } }
       - offline: { resource: D3 }
       - wait: 1m
-      # With it the host comes first, wherever the group is.
+      # With the dependency, the host disk comes online first on any node.
       - addDependency: { from: D3, on: D1 }
       - online: { resource: D3 }
       - within: { time: 1m, expect: { resource: D3, state: Online } }
@@ -113,14 +113,14 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: D1, type: Physical Disk }] }]
     steps:
       - expect: { volume: { disk: 2 }, at: "E:", heldBy: [A] }
-      # A second resource for the same disk would let a part of it go elsewhere.
+      # A second resource for the same disk would allow part of the disk to move to another node.
       - create: { group: G2 }
       - refused:
           step: { create: { resource: { name: D2, type: Physical Disk, disk: E }, group: G2 } }
           code: disk.alreadyResource
       - move: { group: G1, to: B }
       - within: { time: 1m, expect: { group: G1, state: Online, owner: B } }
-      # The same letter on the other node.
+      # The volume keeps its drive letter on the other node.
       - expect: { volume: { disk: 2 }, at: "E:", heldBy: [B] }
 
   - id: L-41-only-the-owner-has-a-disk-of-the-cluster
@@ -182,7 +182,7 @@ cases:
       - disks: { do: initialise, node: A, disk: 1 }
       - disks: { do: format, node: A, disk: 1, letter: Q }
       - within: { time: 2m, expect: { volume: { disk: 1 }, heldBy: [A] } }
-      # The other server sees the volume and leaves it alone, also after a start of its own.
+      # The other server detects the volume but does not mount it, even after a restart.
       - reboot: B
       - wait: 15m
       - expect: { node: B, screen: running }

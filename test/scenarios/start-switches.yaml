@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Start switches of the Cluster service (Q-38 to Q-45).
+# Cluster service startup switches (Q-38 to Q-45).
 certification: [70-293.recover-nodes]
 cases:
   - id: Q-38-a-forced-quorum-of-the-nodes-that-are-left
@@ -79,7 +79,7 @@ cases:
       - fault: { kind: power, node: B }
       - within: { time: 15s, expect: { node: C, service: Stopped } }
 
-  # Start switches
+  # Startup switches
   - id: Q-41-fixquorum-starts-without-the-quorum
     cites: [Q-41, Q-46]
     given:
@@ -177,4 +177,3 @@ cases:
       - within: { time: 1m, expect: { node: B, state: Up } }
       - refused: { step: { startService: { node: C, switches: /fixthequorum } }, code: switch.unknown }
 
-  # Quorums in trouble

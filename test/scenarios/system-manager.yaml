@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Exchange System Manager: storage groups and stores, mailboxes that move, protocols, monitoring.
+# Exchange System Manager: storage groups, stores, mailbox moves, protocols and monitoring.
 certification: [70-284.storage]
 cases:
   - id: E-5-system-manager-lists-virtual-servers-and-no-nodes
@@ -22,7 +22,7 @@ cases:
       nodes: [A, B]
       evs: [{ name: EVS1, owner: A }, { name: EVS2, owner: B }]
     steps:
-      # A local drive, and the disk of the other virtual server.
+      # Paths on a local drive or on the other virtual server's disk are rejected.
       - refused:
           step:
             {
@@ -150,7 +150,7 @@ cases:
     cites: [L-7]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
     steps:
-      # The mailbox store and the public folder store are there from the start.
+      # The default mailbox store and public folder store already exist.
       - systemManager:
           { do: createMailboxStore, server: EVS1, store: Three, database: 'E:\Exchsrvr\three.edb' }
       - refused:
@@ -177,7 +177,7 @@ cases:
       - systemManager: { do: dismountStore, server: EVS1 }
       - wait: 10m
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 1000 }
-      # It stays dismounted, over a failover too.
+      # The store remains dismounted even after a failover.
       - fault: { kind: power, node: A }
       - wait: 10m
       - expect: { group: EVS1, owner: B, state: Online }
@@ -215,7 +215,7 @@ cases:
       - wait: 5m
       - expect: { store: { evs: EVS1 }, mounted: true, mailboxes: 15 }
       - expect: { store: { evs: EVS2 }, mounted: true, mailboxes: 15 }
-      # One user at a time waits.
+      # Only one mailbox is unavailable at a time.
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 5 }
       - wait: 5m
       - expect: { store: { evs: EVS1 }, mailboxes: 0 }
@@ -326,7 +326,7 @@ cases:
       nodes: [A, B, C]
       evs: [{ name: EVS1, owner: A, users: 0 }, { name: EVS2, owner: B, users: 0 }]
     steps:
-      # By itself the first server does it all, and it is the last to go (E-67).
+      # By default, the first server holds every role and must be removed last (E-67).
       - refused:
           step: { systemManager: { do: setServerRole, server: EVS1, role: recipientUpdate } }
           code: role.alreadyHeld
@@ -358,7 +358,7 @@ cases:
       - offline: { resource: SA (EVS2) }
       - within: { time: 3m, expect: { resource: SA (EVS2), state: Offline } }
       - refused: { step: { removeEvs: EVS2 }, code: exchange.hasPublicFolders }
-      # Nothing is copied from a store that is not mounted.
+      # Replicas cannot be moved from a dismounted store.
       - refused:
           step: { systemManager: { do: moveReplicas, server: EVS2, toServer: EVS1 } }
           code: store.notMounted
@@ -387,7 +387,7 @@ cases:
       - offline: { resource: SA (EVS2) }
       - within: { time: 3m, expect: { resource: SA (EVS2), state: Offline } }
       - refused: { step: { removeEvs: EVS2 }, code: exchange.lastPublicStore }
-      # The remedy: one on the other server, and everything that is in this one.
+      # To fix this, create a public folder store on the other server and move all replicas to it.
       - systemManager:
           { do: createPublicStore, server: EVS1, store: Public, database: 'E:\Exchsrvr\MDBDATA\public.edb' }
       - systemManager: { do: mountStore, server: EVS1, store: Public }
@@ -398,7 +398,7 @@ cases:
       - wait: 30m
       - offline: { resource: SA (EVS2) }
       - within: { time: 3m, expect: { resource: SA (EVS2), state: Offline } }
-      # Users of the first server have opened its public folders since theirs was deleted.
+      # Users on EVS1 have used the public folder store on EVS2 since their own was deleted.
       - refused: { step: { removeEvs: EVS2 }, code: exchange.publicStoreUsed }
       - systemManager: { do: setDefaultPublicStore, server: EVS1, publicServer: EVS1 }
       - removeEvs: EVS2
@@ -434,7 +434,7 @@ cases:
       - systemManager: { do: dismountStore, server: EVS1, storageGroup: Last, store: New }
       - systemManager: { do: deleteStore, server: EVS1, storageGroup: Last, store: New }
       - systemManager: { do: deleteStorageGroup, server: EVS1, storageGroup: Last }
-      # There is room for a fourth once more.
+      # A fourth storage group can now be created again.
       - systemManager:
           {
             do: createStorageGroup,
@@ -463,7 +463,7 @@ cases:
       - move: { group: EVS1, to: B }
       - within: { time: 5m, expect: { group: EVS1, owner: B, state: Online } }
       - expect: { resource: HTTP (EVS1), state: Online }
-      # Half of the users come by browser, and they find nobody they may speak to.
+      # Half of the users connect by browser, which fails because this node has no certificate.
       - wait: 10m
       - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 500 }
       - certificate: B

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Choice of the target (P-6, P-13 to P-23).
+# Failover target selection (P-6, P-13 to P-23).
 certification: [70-293.plan-clusters]
 cases:
   - id: P-14-the-list-is-walked-down-and-round
@@ -244,7 +244,7 @@ cases:
       - within: { time: 8m, expect: { group: EVS2, owner: A, state: Online } }
       - expect: { group: EVS1, owner: A, state: Online }
 
-  # Failback
+  # Storage group limits
 
   - id: L-6-a-node-mounts-four-storage-groups
     cites: [L-5, L-6, V-76, E-65]
@@ -257,7 +257,7 @@ cases:
       - wait: 10m
       - expect: { group: EVS2, owner: A, state: Online }
       - expect: { event: 9518, source: MSExchangeIS, log: Application, on: A, about: EVS2 }
-      - wait: 20m # 200 of the users miss their storage groups
+      - wait: 20m # 200 users are in storage groups that cannot be mounted
       - expect: { lostUserMinutes: { evs: EVS2 }, atLeast: 5600, atMost: 6700 }
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 0 }
       - powerOn: B

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/scenario.schema.json
-# Where Windows Server 2003 is not as what came before and after it (Z-1 to Z-10).
+# Behavior that differs between Windows Server 2003 and earlier or later versions (Z-1 to Z-10).
 certification: [70-285.upgrade]
 cases:
   - id: Z-2-two-nodes-allow-ten-failovers-not-one

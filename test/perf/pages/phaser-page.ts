@@ -1,7 +1,7 @@
 import { Game, Scene } from 'phaser';
 import type { BenchPage } from '../bench-page.ts';
 
-/** Starts Phaser in the page as its guide shows it, with its own loop, and reports to the bench. */
+/** Starts Phaser with its standard setup and render loop, and exposes frame statistics to the benchmark. */
 export function startPage(create: (scene: Scene) => void): void {
   let readyAtMs: number | undefined;
   let drawnFrames = 0;

@@ -1,6 +1,6 @@
 import { startPage } from './phaser-page.ts';
 
-/** A picture that fills the window: a gradient with coarse stripes, drawn once and shown as one texture. */
+/** Displays a full-screen striped gradient that is painted once and rendered as a single texture. */
 startPage((scene) => {
   const canvas = document.createElement('canvas');
   canvas.width = innerWidth;

@@ -7,7 +7,10 @@ import {
 import { type Drawing, svgOf } from '../../../src/rack/model/drawings/svg.ts';
 import { painterOf } from '../../../src/rack/scene/drawing-painter.ts';
 
-/** How far the room's own painting of a drawing is from the browser's: the mean difference of a pixel, 0 to 255. */
+/**
+ * The mean channel difference (0 to 255) between a drawing's canvas rendering and the browser's SVG
+ * rendering.
+ */
 export interface DrawingCheck {
   readonly name: string;
   readonly difference: number;
@@ -15,7 +18,7 @@ export interface DrawingCheck {
 
 declare global {
   interface Window {
-    /** Paints every drawing both ways at this zoom. */
+    /** Renders every drawing with both methods at the given zoom and compares the results. */
     checkDrawings?: (zoom: number) => Promise<readonly DrawingCheck[]>;
   }
 }

@@ -1,7 +1,7 @@
 import type { CableKind, CableView, DeviceView, PortView, RackViewModel } from '#rack/model';
 import { artSideOf } from '#rack/model';
 
-/** A device with every port that its drawing has, all dark. */
+/** Creates a device that has every port in its drawing, with no cables connected. */
 export function deviceOf(
   name: string,
   deviceKind: DeviceView['deviceKind'],
@@ -48,7 +48,7 @@ export function deviceOf(
   };
 }
 
-/** A room in which the disk that a server starts from is dead. */
+/** Returns a copy of the room in which the server's system disk has failed. */
 export function withDeadDisk(room: RackViewModel, server: string): RackViewModel {
   const devices = room.devices.map((device) =>
     device.name === server ? { ...device, systemDisk: 'dead' as const } : device,
@@ -56,7 +56,7 @@ export function withDeadDisk(room: RackViewModel, server: string): RackViewModel
   return { ...room, devices };
 }
 
-/** Puts cables into a room; each end gets link unless it is named in `dark`. */
+/** Creates a room with the given cables. Each link is up unless one of its ports is listed in `downPorts`. */
 export function plug(
   racks: RackViewModel['racks'],
   devices: readonly DeviceView[],
@@ -91,7 +91,7 @@ export function plug(
   return { racks, devices: plugged, cables };
 }
 
-/** The first level's room after a failure: NODE1 has lost its power. */
+/** Creates a room like that of level 1 after NODE1 has lost power. */
 export function failureRoom(): RackViewModel {
   const devices = [
     deviceOf('LAN-SW1', 'lanSwitch', 'lan-switch-16', 'A', 19, 1),
@@ -150,7 +150,7 @@ export function failureRoom(): RackViewModel {
   );
 }
 
-/** The full room of the benchmark: two racks, 32 devices, at least 448 ports with lamps, 60 cables. */
+/** Creates the benchmark's full room, with two racks, 32 devices, at least 448 ports and 60 cables. */
 export function fullRoom(): RackViewModel {
   const devices: DeviceView[] = [];
   const switches: string[] = [];
@@ -186,7 +186,7 @@ export function fullRoom(): RackViewModel {
     devices,
     cables,
   );
-  // Every port of a full room has its lamp lit, whether or not its cable is in the picture.
+  // Light the link LED on every port, whether or not a cable is drawn.
   return {
     ...room,
     devices: room.devices.map((device) => ({

@@ -7,7 +7,7 @@ import { createRackScene, type RackScene, type RackText } from '#rack/scene';
 import texts from '../../../src/i18n/locales/en/rack.json';
 import { failureRoom, fullRoom } from './fixture-rooms.ts';
 
-/** What the benchmark and the browser tests read from this page. */
+/** The objects that this page exposes to the benchmark and browser tests. */
 export interface RoomPage {
   readonly scene: RackScene;
   readonly viewModel: RackViewModel;
@@ -28,7 +28,7 @@ const words: RackText = (key, values = {}) => {
   return String(found).replace(/\{\{(\w+)\}\}/g, (_, name: string) => String(values[name] ?? ''));
 };
 
-/** Same family of plug, another device, nothing in it: enough for a page without an engine. */
+/** Approximates the engine's rules: a valid target is a free, compatible port on another device. */
 function targetsIn(viewModel: RackViewModel, from: string): LegalTarget[] {
   const all = viewModel.devices.flatMap((device) => device.ports.map((port) => ({ device, port })));
   const start = all.find((each) => each.port.id === from);
@@ -46,7 +46,7 @@ function targetsIn(viewModel: RackViewModel, from: string): LegalTarget[] {
     .map((each) => {
       const fits = mates[start.port.portKind] === each.port.portKind;
       const ok = fits && each.port.cable === null;
-      const note = ok ? '' : fits ? 'There is a plug in this port.' : 'This plug does not fit.';
+      const note = ok ? '' : fits ? 'This port is already in use.' : 'This plug does not fit.';
       return { port: each.port.id, ok, cableKind: kinds[start.port.portKind], note };
     });
 }

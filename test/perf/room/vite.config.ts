@@ -4,7 +4,7 @@ import { phaserSlim } from '../../../scripts/vite/phaser-slim.ts';
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
-/** The pages of the room's benchmark; started by the benchmark, never part of the game. */
+/** Configuration for the rack room benchmark page, which is not shipped with the game. */
 export default defineConfig({
   root: here('.'),
   base: './',

@@ -9,7 +9,7 @@ import { type Site, serveApp } from '../sites.ts';
 const COURSE_LIMIT_KB = 150;
 const ROOM_LIMIT_KB = 650;
 
-/** What the browser really fetches, each file compressed as a server would: no list to forget a chunk in. */
+/** Measures the gzipped size of the scripts that the browser actually requests, so no chunk can be missed. */
 export const bundleSize: BenchSection = {
   name: 'size',
   run: async () => {
@@ -42,8 +42,8 @@ export async function measureBundleSize(browser: Browser, site: Build): Promise<
   const room = weigh(scripts, site);
   await page.context().close();
   return [
-    row('JavaScript for title and course map', course, COURSE_LIMIT_KB),
-    row('JavaScript for the room in all', room, ROOM_LIMIT_KB),
+    row('JavaScript for the title screen and course map', course, COURSE_LIMIT_KB),
+    row('Total JavaScript for the rack room', room, ROOM_LIMIT_KB),
   ];
 }
 
@@ -69,7 +69,7 @@ function weigh(scripts: ReadonlySet<string>, site: Build): Weight {
 }
 
 function row(name: string, { kilobytes, files }: Weight, limit: number): Measurement {
-  // A page that fetched no script at all was not measured.
+  // If the page requested no scripts, the measurement failed.
   const value = files === 0 ? Number.NaN : kilobytes;
   return { name, value, unit: 'kB gzip', limit, sense: 'at most', detail: `${files} files` };
 }

@@ -11,7 +11,7 @@ const DESKS = 30;
 const KILLS = 100;
 const ORDERS = 300;
 
-/** A lesson with thirty desks whose server is killed a hundred times. */
+/** Runs a class with 30 desks while killing the server 100 times. */
 export const classroom: BenchSection = {
   name: 'class',
   run: async () => {
@@ -22,19 +22,19 @@ export const classroom: BenchSection = {
     const result = await runTrial(server, { desks: DESKS, kills: KILLS, orders: ORDERS, everyMs: 200 });
     await server.kill();
     rmSync(folder, { recursive: true, force: true });
-    const detail = `${DESKS} desks, ${ORDERS} orders, server killed ${KILLS} times`;
+    const detail = `${DESKS} desks, ${ORDERS} commands, server killed ${KILLS} times`;
     const none = { unit: '', limit: 0, sense: 'at most', detail } as const;
     return [
-      { name: 'Orders that did not reach a desk', value: result.ordersWanted - result.ordersInLogs, ...none },
-      { name: 'Acknowledged deeds that were lost', value: result.entriesLost, ...none },
-      { name: 'Runs that the server could not confirm', value: DESKS - result.confirmed, ...none },
+      { name: 'Undelivered instructor commands', value: result.ordersWanted - result.ordersInLogs, ...none },
+      { name: 'Acknowledged log entries lost', value: result.entriesLost, ...none },
+      { name: 'Runs not verified', value: DESKS - result.confirmed, ...none },
       {
-        name: 'Median time without a line after a kill',
+        name: 'Median reconnection time after a server kill',
         value: quantile(result.outages, 0.5) / 1000,
         unit: 's',
         limit: 2,
         sense: 'at most',
-        detail: `${result.outages.length} lines cut`,
+        detail: `${result.outages.length} dropped connections`,
       },
     ];
   },

@@ -8,13 +8,16 @@ import { type BenchSection, quantile } from '../measure.ts';
 import { buildProgram } from '../sites.ts';
 
 const DESKS = Number(process.env['CLUSTER_ROOM_CROWD'] ?? 2000);
-/** One order a second; the first server is killed after half of them. */
+/** One instructor command is sent per second. The first server is killed halfway through. */
 const ORDERS = 40;
 const JOIN_TOGETHER = 50;
 
 const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
-/** A large centre: two servers on one PostgreSQL, one of which is killed and comes back. */
+/**
+ * Simulates a large training center. Two servers share a PostgreSQL database, and one is killed and
+ * restarted.
+ */
 export const crowd: BenchSection = {
   name: 'crowd',
   run: async () => {
@@ -53,25 +56,25 @@ export const crowd: BenchSection = {
       if (order === ORDERS / 2 + 5) await first.start();
       await pause(1000);
     }
-    await until(() => desks.every((desk) => desk.have === ORDERS), 'all orders');
+    await until(() => desks.every((desk) => desk.have === ORDERS), 'all commands');
     await until(() => desks.every((desk) => desk.isAllKept()), 'all logs');
     for (const desk of desks) desk.close();
     for (const server of servers) await server.kill();
     database.close();
-    const detail = `${DESKS} desks, ${ORDERS} orders, one of two servers killed`;
+    const detail = `${DESKS} desks, ${ORDERS} commands, one of two servers killed`;
     const none = { unit: '', limit: 0, sense: 'at most', detail } as const;
     const seconds = { unit: 's', sense: 'at most', detail } as const;
     return [
-      { name: 'Orders that did not reach a desk', value: DESKS * ORDERS - traffic.delays.length, ...none },
-      { name: 'Acknowledged deeds that were lost', value: traffic.lost, ...none },
+      { name: 'Undelivered instructor commands', value: DESKS * ORDERS - traffic.delays.length, ...none },
+      { name: 'Acknowledged log entries lost', value: traffic.lost, ...none },
       {
-        name: 'Way of an order to its desk, 99th percentile',
+        name: 'Instructor command latency, 99th percentile',
         value: quantile(before, 0.99) / 1000,
         limit: 0.25,
         ...seconds,
       },
       {
-        name: 'Median time without a line after a kill',
+        name: 'Median reconnection time after a server kill',
         value: quantile(traffic.outages, 0.5) / 1000,
         limit: 2,
         ...seconds,

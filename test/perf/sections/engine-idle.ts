@@ -3,7 +3,7 @@ import type { BenchSection } from '../measure.ts';
 import { quietLevel, quietSession } from '../quiet-level.ts';
 import { dayRows, playIdleDay } from '../simulated-day.ts';
 
-/** The cost of a day in which a session's cluster serves its users and nothing fails. */
+/** Measures the cost of simulating a day with no failures. */
 export const engineIdle: BenchSection = {
   name: 'engine',
   run: async () => {

@@ -11,7 +11,7 @@ const UNTIL_MENDED_MS = 5 * MINUTE_MS;
 
 type Fault = Omit<Extract<Command, { type: 'injectFault' }>, 'type'>;
 
-/** How fast the largest cluster of the course lives through a day of peace and a day of faults. */
+/** Measures the simulation speed of the course's largest cluster over an idle day and a day of faults. */
 export const engineLoad: BenchSection = {
   name: 'load',
   run: async () => {
@@ -25,7 +25,7 @@ export const engineLoad: BenchSection = {
   },
 };
 
-/** What an event costs as clusters grow; printed, not judged. */
+/** Reports the cost per event as clusters grow. This section has no limits. */
 export const engineGrowth: BenchSection = {
   name: 'growth',
   run: async () => {
@@ -34,12 +34,12 @@ export const engineGrowth: BenchSection = {
       ...[1, 10, 30, 100].map((groups) => [4, groups] as const),
     ];
     const lines = sizes.map(([nodes, groups]) => growthLine(nodes, groups));
-    console.log(['nodes  groups  resources  events of a node crash  ms an event', ...lines].join('\n'));
+    console.log(['nodes  groups  resources  events per node crash  ms per event', ...lines].join('\n'));
     return [];
   },
 };
 
-/** Faults of all sorts in turn, each on the next node or virtual server; all but the power cut mend themselves or get a new part. */
+/** Cycles through the fault types, targeting the next node or Exchange Virtual Server each time. */
 function faultNumber(number: number): Fault {
   const nodes = nodeNames(8);
   const node = nodes[number % nodes.length] ?? '';
@@ -64,10 +64,10 @@ function playBusyDay(cluster: World): void {
   }
   const struck = world.events.filter(({ type }) => type === 'fault.struck').length;
   if (world.now !== cluster.now + DAY_MS || struck !== DAY_MS / BETWEEN_FAULTS_MS)
-    throw new Error(`The day of faults did not pass: ${struck} struck by ${world.now} ms`);
+    throw new Error(`The busy day was incomplete: ${struck} faults injected by ${world.now} ms`);
 }
 
-/** The first node has everything, and its Cluster service crashes: all groups go elsewhere. */
+/** Times a Cluster service crash on the node that owns all groups, which makes every group fail over. */
 function growthLine(nodes: number, groups: number): string {
   const cluster = groupsCluster(nodes, groups);
   const crash: Command = {
@@ -81,6 +81,6 @@ function growthLine(nodes: number, groups: number): string {
   const realMs = median(runs.map((run) => run.realMs));
   const events = runs[0]?.events ?? 0;
   const cells = [nodes, groups, rows(cluster, 'resource').length, events, (realMs / events).toFixed(2)];
-  const widths = [5, 8, 11, 24, 13];
+  const widths = [5, 8, 11, 23, 14];
   return cells.map((cell, column) => String(cell).padStart(widths[column] ?? 0)).join('');
 }

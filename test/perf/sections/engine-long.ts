@@ -9,7 +9,10 @@ const MOVES_A_DAY = 288;
 const DAYS = 10;
 const ROUNDS = 3;
 
-/** Whether work costs the same at the end of a long run as at its beginning. Each row is a ratio to a baseline of the same bench run. */
+/**
+ * Checks that the engine does not slow down in a long run. Each result is relative to a baseline that is
+ * measured in the same benchmark run.
+ */
 export const engineLong: BenchSection = {
   name: 'long',
   run: async () => {
@@ -23,29 +26,29 @@ export const engineLong: BenchSection = {
     const long = quietSession(level, 1);
     const tenMs = cpuMsOf(() => moveToAndFro(long, MOVES_A_DAY * DAYS));
     const growth: Measurement = {
-      name: 'Ten days with a group move every five minutes, to one such day',
+      name: 'Group move every five minutes: ten days vs. one day',
       value: tenMs / dayMs,
       unit: 'x',
       limit: 11,
       sense: 'at most',
-      detail: `a day in ${dayMs.toFixed(0)} ms, ten in ${tenMs.toFixed(0)} ms`,
+      detail: `one day in ${dayMs.toFixed(0)} ms, ten days in ${tenMs.toFixed(0)} ms`,
     };
     return [growth, laterSave(long), livedAgain(level, days.at(-1)?.session ?? long, dayMs)];
   },
 };
 
-/** The group of the virtual server goes from one node to the other and back. */
+/** Moves the Exchange Virtual Server's group back and forth between the nodes. */
 function moveToAndFro(session: Session, moves: number): void {
   let { now } = session.frame().world;
   for (let move = 0; move < moves; move += 1) {
     const verdict = session.submit({ type: 'moveGroup', group: 'EVS1', to: '' });
-    if (!verdict.ok) throw new Error(`Move ${move} was refused: ${verdict.reason}`);
+    if (!verdict.ok) throw new Error(`Move ${move} was rejected: ${verdict.reason}`);
     now = ms(now + BETWEEN_MOVES_MS);
     session.advanceTo(now);
   }
 }
 
-/** A game saves itself again and again: what was saved before must not be written anew. */
+/** The game autosaves frequently, so a save must not serialize unchanged data again. */
 function laterSave(session: Session): Measurement {
   session.save();
   const rounds = Array.from({ length: ROUNDS }, () => {
@@ -57,30 +60,30 @@ function laterSave(session: Session): Measurement {
   const whole = median(rounds.map((round) => round.whole));
   const again = median(rounds.map((round) => round.again));
   return {
-    name: 'A save in a run of ten days, to writing its whole world once',
+    name: 'Ten-day run: incremental save vs. hashing the entire world',
     value: again / whole,
     unit: 'x',
     limit: 0.4,
     sense: 'at most',
-    detail: `${again.toFixed(0)} ms, the world ${whole.toFixed(0)} ms`,
+    detail: `${again.toFixed(0)} ms vs. ${whole.toFixed(0)} ms`,
   };
 }
 
-/** Whoever marks a class lives through each run again: without a trainee it must not take longer than with one. */
+/** Grading a class replays every run, so a replay must not cost much more than the original run. */
 function livedAgain(level: CompiledLevel, session: Session, playedMs: number): Measurement {
   const save = session.save();
   const rounds = Array.from({ length: ROUNDS }, () =>
     cpuMsOf(() => {
       const opened = openSave(save, () => level);
-      if (!opened.ok) throw new Error(`The save does not open: ${opened.error.code}`);
+      if (!opened.ok) throw new Error(`Cannot open the save: ${opened.error.code}`);
     }),
   );
   return {
-    name: 'Living through a finished day again from its save, to playing it',
+    name: 'One-day run: replay from a save vs. original run',
     value: median(rounds) / playedMs,
     unit: 'x',
     limit: 1.5,
     sense: 'at most',
-    detail: `${median(rounds).toFixed(0)} ms, played in ${playedMs.toFixed(0)} ms`,
+    detail: `${median(rounds).toFixed(0)} ms vs. ${playedMs.toFixed(0)} ms`,
   };
 }

@@ -10,13 +10,13 @@ const SETTLING_MS = 1500;
 const IDLE_MS = 5000;
 const THROTTLE = 4;
 
-/** A page to measure and the way to ask it. */
+/** A page to measure and the probe that queries it. */
 interface Subject {
   readonly url: string;
   readonly probe: PageProbe;
 }
 
-/** How a full room draws, against an empty scene and against one full-screen picture, both with the package as it comes. */
+/** Compares rendering a full room with an empty scene and a full-screen image, both using stock Phaser. */
 export const roomFrames: BenchSection = {
   name: 'frames',
   run: async () => {
@@ -31,8 +31,8 @@ export const roomFrames: BenchSection = {
       return [
         await scriptRatio(browser, room, empty),
         await frameTimeRatio(browser, room, picture),
-        await idleFrames(browser, room, 'Frames drawn while nothing happens', 10),
-        await idleFrames(browser, still, 'Frames drawn while nothing happens, reduced motion', 0),
+        await idleFrames(browser, room, 'Frames drawn while idle', 10),
+        await idleFrames(browser, still, 'Frames drawn while idle, reduced motion', 0),
       ];
     } finally {
       await browser.close();
@@ -48,12 +48,12 @@ async function scriptRatio(browser: Browser, room: Subject, empty: Subject): Pro
     () => scriptMsPerFrame(browser, empty),
   );
   return {
-    name: 'Script time a frame: full room to empty scene, CPU throttled 4x',
+    name: 'Script time per frame: full room vs. empty scene, CPU throttled 4x',
     value: mine / bare,
     unit: 'x',
     limit: 4,
     sense: 'at most',
-    detail: `${mine.toFixed(2)} ms to ${bare.toFixed(2)} ms`,
+    detail: `${mine.toFixed(2)} ms vs. ${bare.toFixed(2)} ms`,
   };
 }
 
@@ -63,16 +63,16 @@ async function frameTimeRatio(browser: Browser, room: Subject, picture: Subject)
     () => p95FrameMs(browser, picture),
   );
   return {
-    name: 'p95 frame time: full room to one full-screen picture',
+    name: 'p95 frame time: full room vs. full-screen image',
     value: mine / bare,
     unit: 'x',
     limit: 1.3,
     sense: 'at most',
-    detail: `${mine.toFixed(1)} ms to ${bare.toFixed(1)} ms`,
+    detail: `${mine.toFixed(1)} ms vs. ${bare.toFixed(1)} ms`,
   };
 }
 
-/** Medians of two measurements taken in turns, so that a busy machine is busy for both. */
+/** Alternates two measurements so that machine load affects both equally, and returns their medians. */
 async function inTurns(
   first: () => Promise<number>,
   second: () => Promise<number>,
@@ -98,7 +98,7 @@ async function idleFrames(
   return {
     name,
     value: drawn / (IDLE_MS / 1000),
-    unit: 'a second',
+    unit: 'per second',
     limit,
     sense: 'at most',
     detail: `${drawn} in ${IDLE_MS / 1000} s`,

@@ -5,15 +5,17 @@ import { type BenchSection, median } from '../measure.ts';
 import { serveApp, servePages } from '../sites.ts';
 
 const ROUNDS = 15;
-/** A new context opens a window for which some browsers load hundreds of scripts of their own: those are not measured. */
+/**
+ * Some browsers load hundreds of internal scripts for a new window. This delay excludes them from the timing.
+ */
 const WINDOW_MS = 2500;
-/** The mark that the app sets when the room has been drawn and takes orders. */
+/** The performance mark that the application sets when the room is rendered and accepts input. */
 const PLAYABLE_MARK = 'room-playable';
 
 /**
- * How long a link to the room takes until one can play, against a page with nothing but Phaser. Nothing is cached. The page
- * has the package as it comes: that the game takes only parts of it along is part of what is measured. The same page with those
- * parts only is shown beside it.
+ * Compares the time from opening a level link to a playable room with the load time of an empty Phaser page,
+ * both uncached. The baseline uses stock Phaser, because the game's trimmed build is one of the optimizations
+ * being measured. The ratio to an empty page with the trimmed build is also reported.
  */
 export const roomStart: BenchSection = {
   name: 'start',
@@ -34,12 +36,12 @@ export const roomStart: BenchSection = {
       const besideParts = (median(room) / median(parts)).toFixed(2);
       return [
         {
-          name: 'Time to a playable room: game to bare Phaser page',
+          name: 'Time to a playable room: game vs. empty Phaser page',
           value: median(room) / median(bare),
           unit: 'x',
           limit: 1.5,
           sense: 'at most',
-          detail: `${inMs(room)} to ${inMs(bare)}; ${besideParts} x with the game's own parts of Phaser, ${inMs(parts)}`,
+          detail: `${inMs(room)} vs. ${inMs(bare)}; ${besideParts} x vs. trimmed Phaser (${inMs(parts)})`,
         },
       ];
     } finally {
@@ -60,7 +62,7 @@ async function bareMs(browser: Browser, url: string): Promise<number> {
   return measured(browser, url, loopProbe.isReady, 'window.benchPage.readyAtMs');
 }
 
-/** In a context of its own, so that no script comes from a cache. */
+/** Uses a new browser context so that no script is served from the cache. */
 async function measured(browser: Browser, url: string, until: string, value: string): Promise<number> {
   const page = await newPage(browser);
   await page.waitForTimeout(WINDOW_MS);

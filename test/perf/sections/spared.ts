@@ -6,7 +6,10 @@ import type { BenchSection } from '../measure.ts';
 
 const LEVEL = '06-somebody-elses-cluster';
 
-/** How long the debrief works in the background: a room with six weaknesses, whose mail server loses its power after 45 of 90 minutes. */
+/**
+ * Times the debrief's background analysis. The level has six weaknesses, and the mailbox server loses power
+ * 45 minutes into a 90-minute run.
+ */
 export const spared: BenchSection = {
   name: 'spared',
   run: async () => {
@@ -29,7 +32,7 @@ export const spared: BenchSection = {
         unit: 's',
         limit: 10,
         sense: 'at most',
-        detail: `${found} weaknesses that only together cost them`,
+        detail: `${found} weaknesses in the combined result`,
       },
     ];
   },

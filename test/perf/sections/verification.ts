@@ -125,11 +125,11 @@ export const verification: BenchSection = {
         `${small.peakMb.toFixed(0)} MB with 30 trainees`,
       ),
       row(
-        'CPU time per trainee, 300 against 30',
+        'CPU time per trainee, 300 vs. 30',
         large.cpuMsEach / small.cpuMsEach,
         'times',
         1.2,
-        `${large.cpuMsEach.toFixed(0)} ms against ${small.cpuMsEach.toFixed(0)} ms`,
+        `${large.cpuMsEach.toFixed(0)} ms vs. ${small.cpuMsEach.toFixed(0)} ms`,
       ),
     ];
   },
