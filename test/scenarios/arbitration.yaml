@@ -197,4 +197,3 @@ cases:
       - within: { time: 25s, expect: { quorum: {}, ownerIn: [B, C, D, E], held: true } }
       - within: { time: 30s, expect: { group: G1, ownerIn: [B, C, D, E], state: Online } }
       - expect: { event: 1177, count: 2, since: start }
-

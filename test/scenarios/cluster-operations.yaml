@@ -81,7 +81,7 @@ cases:
       - refused: { step: { evict: A }, code: cluster.unreachable }
       - run: { line: "cluster node A /forcecleanup", on: A }
       - expect: { node: A, state: Evicted, service: Stopped }
-      - always: { for: 5m, expect: { node: A, state: Evicted, service: Stopped } } # the service is not restarted
+      - always: { for: 5m, expect: { node: A, state: Evicted, service: Stopped } } # it is not restarted
 
   - id: N-28-a-node-of-a-cluster-is-evicted-not-cleaned-up
     cites: [N-28]

@@ -86,7 +86,7 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: R1, behaviour: { onlineOn: [A] } }] }]
     steps:
       - move: { group: G1, to: B }
-      - within: { time: 2m, expect: { group: G1, owner: A, state: Online } } # fails 4 times on B, returns to A
+      - within: { time: 2m, expect: { group: G1, owner: A, state: Online } } # after four failures on B
       - expect: { event: 1069, on: B, about: R1, since: start, count: 4 }
       - always: { for: 5m, expect: { group: G1, owner: A, state: Online } }
 

@@ -219,4 +219,3 @@ cases:
       - expect: { event: 1205, about: G1, on: A }
       - always: { for: 5h, expect: { group: G1, owner: A, state: Failed } }
       - expect: { event: 1153, about: G1, count: 10 }
-

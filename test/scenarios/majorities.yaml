@@ -236,4 +236,3 @@ cases:
       - within: { time: 20s, expect: { node: A, service: Stopped } }
       - expect: { node: B, service: Running }
       - within: { time: 10s, expect: { quorum: {}, owner: B, held: true } }
-

@@ -140,7 +140,7 @@ cases:
       - fault: { kind: power, node: A }
       - within: { time: 30s, expect: { node: B, state: Down, service: Stopped } }
       - expect: { event: 1009, source: ClusSvc, on: B }
-      - within: { time: 2m, expect: { node: B, state: Up } } # the retry finds no sponsor and forms the cluster
+      - within: { time: 2m, expect: { node: B, state: Up } } # B retries and forms the cluster itself
       - expect: { event: 1061, source: ClusSvc, on: B }
 
   - id: N-16-a-node-is-rejected-by-a-cluster-without-quorum

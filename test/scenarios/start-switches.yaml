@@ -176,4 +176,3 @@ cases:
       - startService: { node: B, switches: /debugresmon /loglevel 3 /norepevtlogging }
       - within: { time: 1m, expect: { node: B, state: Up } }
       - refused: { step: { startService: { node: C, switches: /fixthequorum } }, code: switch.unknown }
-
