@@ -20,6 +20,8 @@ async function main(): Promise<void> {
   try {
     const room = await visit(browser, addressOf(server));
     await importRun(room, around('fault.struck', INTO_THE_FAILURE_MS));
+    await room.waitForTimeout(3000);
+    await room.screenshot({ path: `${FOLDER}/rack-room.png` });
     const desk = new Desk(room);
     await desk.screenOf('NODE2');
     await desk.start('Administrative Tools', 'Cluster Administrator');
