@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { FormField, Forms } from '#levels';
+import { choiceLabelKeys, type FieldChoice } from './choice-labels.ts';
 import { SelectField, TextField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
@@ -77,18 +78,24 @@ function ValueField(props: {
   readonly path: readonly (string | number)[];
   readonly value: unknown;
 }) {
-  const { t } = useTranslation('editor');
+  const { t } = useTranslation(['editor', 'consoles-cluadmin']);
   const { draft, state } = useDraft();
   const { name, type, choices, optional } = props.field;
   const label = t(`field.${name}` as 'field.nodes');
   const set = (value: unknown) => draft.edit([{ file: 'level.yaml', path: props.path, value }]);
-  const known = name === 'fault' ? (state.level.faults ?? []).map(({ id }) => id) : choices;
-  if (known.length > 0)
+  const options =
+    name === 'fault'
+      ? (state.level.faults ?? []).map(({ id }, index) => ({
+          id,
+          text: t('faults.item', { number: index + 1 }),
+        }))
+      : choices.map((id) => ({ id, text: t(choiceLabelKeys[id as FieldChoice]) }));
+  if (options.length > 0)
     return (
       <SelectField
         label={label}
         value={String(props.value ?? '')}
-        options={[...(optional ? [''] : []), ...known].map((id) => ({ id, text: id }))}
+        options={optional ? [{ id: '', text: t('choice.default') }, ...options] : options}
         onChange={(id) => set(id === '' ? undefined : id)}
       />
     );

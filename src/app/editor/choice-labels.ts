@@ -1,0 +1,27 @@
+import type { WrittenLevel } from '#levels';
+
+type StepCondition = NonNullable<WrittenLevel['objectives'][number]['steps']>[number]['need'];
+type Target = NonNullable<WrittenLevel['faults']>[number]['target'];
+
+/** The union of the values of all enum fields in `T`, except `kind`. */
+type EnumValues<T> = T extends unknown
+  ? { [K in keyof T]-?: string extends T[K] ? never : Extract<T[K], string> }[Exclude<keyof T, 'kind'>]
+  : never;
+
+/** A value in a drop-down list for a condition or fault target. */
+export type FieldChoice = EnumValues<StepCondition | Target>;
+
+/** The translation key for each choice. A choice without a key causes a compile error. */
+export const choiceLabelKeys = {
+  'IP Address': 'consoles-cluadmin:resourceType.ipAddress',
+  'Network Name': 'consoles-cluadmin:resourceType.networkName',
+  'Physical Disk': 'consoles-cluadmin:resourceType.physicalDisk',
+  'Distributed Transaction Coordinator': 'consoles-cluadmin:resourceType.dtc',
+  'Microsoft Exchange System Attendant': 'consoles-cluadmin:resourceType.systemAttendant',
+  'Microsoft Exchange Information Store': 'consoles-cluadmin:resourceType.informationStore',
+  power: 'editor:choice.power',
+  network: 'editor:choice.network',
+  storage: 'editor:choice.storage',
+  looksAlive: 'editor:choice.looksAlive',
+  isAlive: 'editor:choice.isAlive',
+} as const satisfies Record<FieldChoice, string>;
