@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { z } from 'zod';
 import { type FaultKind, faultSpecs } from '#domain';
-import { examSchema } from '#exam';
+import { examSchema, itemsSchema, objectivesSchema } from '#exam';
 import { consoleIds } from '../../src/levels/console-ids.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
 import { blundersSchema, scriptSchema } from '../../src/levels/script-schema.ts';
@@ -40,7 +40,16 @@ const schemas: Readonly<Record<string, z.ZodType>> = {
   cases: scenarioSchema,
   steps: scriptSchema,
   blunders: blundersSchema,
+  items: itemsSchema,
 };
+
+function schemaForExample(page: string, example: object): z.ZodType {
+  if ('saveAndReturn' in example) return examSchema;
+  const [key = ''] = Object.keys(example);
+  // Exam objectives and level objectives use the same key.
+  if (key === 'objectives' && page === join('docs', 'questions.md')) return objectivesSchema;
+  return schemas[key] ?? levelSchema.partial();
+}
 
 /** Lists the fields in a JSON Schema, except command fields, which `sim commands` documents. */
 function fieldsIn({
@@ -125,8 +134,7 @@ describe('README and docs', () => {
     expect(examples.length).toBeGreaterThan(5);
     for (const { path, value } of examples) {
       const [key = ''] = Object.keys(value);
-      const schema = 'saveAndReturn' in value ? examSchema : (schemas[key] ?? levelSchema.partial());
-      const { error } = schema.safeParse(value);
+      const { error } = schemaForExample(path, value).safeParse(value);
       expect([path, key, error?.message]).toEqual([path, key, undefined]);
     }
   });

@@ -1,5 +1,5 @@
 # Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
-- procedure: Network adapters of load-balanced servers
+- procedure: Configure network adapters for NLB
   steps:
     - do: Open Control Panel
       where: Start ▸ Control Panel
@@ -14,7 +14,7 @@
       where: Internet Protocol (TCP/IP)
       commands: [configureConnection]
       tests: [load-balancing]
-- procedure: Create a load-balanced cluster
+- procedure: Create an NLB cluster
   steps:
     - do: Open NLB Manager
       where: Start ▸ Administrative Tools ▸ Network Load Balancing Manager

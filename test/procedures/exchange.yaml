@@ -1,5 +1,5 @@
 # Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
-- procedure: Install the cluster-aware Exchange
+- procedure: Install Exchange on cluster nodes
   steps:
     - do: Log on with an account that has the required permissions
       where: >-
@@ -24,7 +24,7 @@
       where: Remaining Exchange Setup pages
       commands: [installExchange]
       tests: [level-01]
-- procedure: Remove an Exchange virtual server
+- procedure: Remove an Exchange Virtual Server
   steps:
     - do: Move the mailboxes to another server. If any remain, the menu command shows how many (E-68)
       where: Exchange System Manager, Mailboxes ▸ Exchange Tasks
@@ -101,7 +101,7 @@
       where: Storage group ▸ Delete
       commands: [deleteStorageGroup]
       tests: [stores]
-- procedure: Let browsers come by SSL
+- procedure: Require SSL for Outlook Web Access
   steps:
     - do: Install a certificate locally on each node
       where: Exchange System Manager, HTTP virtual server ▸ Properties ▸ Access
@@ -160,7 +160,7 @@
       where: Exchange CD
       commands: [installExchange]
       tests: [level-24, exchange-2000]
-- procedure: Run Exchange Setup from an answer file
+- procedure: Run Exchange Setup with an answer file
   steps:
     - do: Create the answer file
       where: Command Prompt, `setup /createunattend:FILE`

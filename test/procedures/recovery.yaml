@@ -34,7 +34,7 @@
       where: Prompt at the end of the backup, or Tools ▸ Write the ASR Floppy (A-1)
       commands: [writeRecoveryFloppy]
       tests: [recovery-browser, backup]
-- procedure: Restore a node by Automated System Recovery
+- procedure: Restore a node with Automated System Recovery
   steps:
     - do: Shut down the failed node (the original procedure says "cluster")
       where: Start ▸ Shut Down. If the node does not respond, hold the power button

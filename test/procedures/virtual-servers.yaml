@@ -1,5 +1,5 @@
 # Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
-- procedure: Configure Exchange by the Cluster Application wizard
+- procedure: Create an EVS with the Cluster Application Wizard
   steps:
     - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
@@ -73,7 +73,7 @@
       where: Data Directory (E-32) and Summary pages
       commands: [createResource]
       tests: [application-wizard]
-- procedure: Create the group of an Exchange virtual server
+- procedure: Create the EVS group
   steps:
     - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools
@@ -187,7 +187,7 @@
       where: Last page
       commands: [createResource]
       tests: [level-01, by-hand]
-- procedure: Create the disk resource
+- procedure: Create the Physical Disk resource
   steps:
     - do: Open Cluster Administrator
       where: Start ▸ Administrative Tools

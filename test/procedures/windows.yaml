@@ -1,5 +1,5 @@
 # Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
-- procedure: Install a service pack of Windows
+- procedure: Install a Windows service pack
   steps:
     - do: Move all groups off the node
       where: Group ▸ Move Group. Setup warns about any groups that the node still owns
@@ -20,7 +20,7 @@
         System ▸ General, or systeminfo at the command prompt. Analyzing Configuration warns if the nodes
         differ
       tests: [service-packs]
-- procedure: Set the clock of a server
+- procedure: Set the system time
   steps:
     - do: Check the server's time
       where: >-
@@ -38,7 +38,7 @@
       where: "`w32tm /resync`, or `net time \\\\DC1 /set` if the server is not a domain member"
       commands: [synchronizeClock]
       tests: [clocks, clocks-and-letters]
-- procedure: Take the drive letter off a volume
+- procedure: Remove or reassign a drive letter
   steps:
     - do: Check where each volume is mounted
       where: Disk Management; mountvol at the prompt
@@ -57,7 +57,7 @@
       where: Exchange System Manager ▸ store ▸ Mount Store, once the path is valid again
       commands: [mountStore]
       tests: [drive-letters]
-- procedure: Reach an array over the LAN
+- procedure: Connect to an iSCSI storage array
   steps:
     - do: Install an iSCSI array, and connect it and one adapter on each node to the LAN
       where: Parts shelf, rack room or wiring list
