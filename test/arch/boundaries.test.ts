@@ -6,7 +6,7 @@ import configuration from '../../.dependency-cruiser.mjs';
 import { BOUNDARY_PLANTS, PLANT_PROPS, SOUND_TREE } from './boundary-plants.ts';
 import upwardImports from './upward-imports.json' with { type: 'json' };
 
-/** Below the project, so that packages resolve as they do for the product. */
+/** Fixtures are written inside the project so that their imports resolve to the installed packages. */
 const PLANTED_ROOT = resolve('test-results/planted-boundaries');
 const LEAST_MODULES = 60;
 const RULES = configuration.forbidden.map((rule) => rule.name);
@@ -20,7 +20,7 @@ async function cruiseTree(baseDir: string): Promise<ICruiseResult> {
     >[1],
     enhancedResolveOptions,
   );
-  if (typeof result.output === 'string') throw new Error('A report was asked for as data');
+  if (typeof result.output === 'string') throw new Error('Expected structured cruise results, not text');
   return result.output;
 }
 
@@ -28,7 +28,9 @@ function violations(result: ICruiseResult): readonly string[] {
   return result.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} -> ${to}`);
 }
 
-/** Every test has a folder of its own, since the cruiser keeps what it has read of a folder. */
+/**
+ * Writes a fixture project. Each test needs its own folder because dependency-cruiser caches what it reads.
+ */
 function plantTree(name: string, files: Readonly<Record<string, string>>): string {
   const root = join(PLANTED_ROOT, name);
   rmSync(root, { recursive: true, force: true });
@@ -41,30 +43,30 @@ function plantTree(name: string, files: Readonly<Record<string, string>>): strin
   return root;
 }
 
-/** As many imports from a lower subject to a higher one as there may be; the number only goes down. */
+/** The maximum number of imports from a lower `src/domain` layer to a higher one. Never raise this limit. */
 const MOST_UPWARD_IMPORTS = 20;
 
-describe('boundaries', () => {
-  it('are kept by the product', async () => {
+describe('module boundary rules', () => {
+  it('are satisfied by the source code', async () => {
     const result = await cruiseTree(process.cwd());
     const all = violations(result);
     const upwards = all.filter((line) => line.startsWith('subjects-above-'));
     expect(all.filter((line) => !upwards.includes(line))).toEqual([]);
     expect(
       upwards.map((line) => line.replace(/^.*: /, '').replaceAll('src/domain/', '')).toSorted(),
-      'an import that is new here goes against the order of the subjects; one that is gone leaves upward-imports.json',
+      'Remove new imports from higher domain layers, and delete obsolete entries from upward-imports.json',
     ).toEqual(upwardImports);
     expect(upwardImports.length).toBeLessThanOrEqual(MOST_UPWARD_IMPORTS);
-    // A checker that reads nothing finds nothing.
+    // Make sure that the test cannot pass just because no files were scanned.
     expect(result.summary.totalCruised).toBeGreaterThan(LEAST_MODULES);
     expect(result.summary.totalDependenciesCruised).toBeGreaterThan(2 * LEAST_MODULES);
   });
 
-  it('let pass what the table allows', async () => {
-    expect(violations(await cruiseTree(plantTree('sound', SOUND_TREE)))).toEqual([]);
+  it('accept permitted imports', async () => {
+    expect(violations(await cruiseTree(plantTree('valid', SOUND_TREE)))).toEqual([]);
   });
 
-  describe('catch the planted violation of', () => {
+  describe('detect a deliberate violation of', () => {
     let caught: readonly string[] = [];
 
     beforeAll(async () => {
@@ -75,7 +77,7 @@ describe('boundaries', () => {
 
     it.each(RULES)('%s', (name) => {
       const plants = BOUNDARY_PLANTS.filter(({ rule }) => rule === name);
-      expect(plants, `${name} has no planted violation`).not.toEqual([]);
+      expect(plants, `${name} has no violation fixture`).not.toEqual([]);
       const expected = plants.map(({ path }) => `${name} in ${path}`);
       expect(caught.filter((entry) => expected.includes(entry))).not.toEqual([]);
       // A cycle is reported for only one of its files.

@@ -1,8 +1,8 @@
 import { APP_LAYERS, SUBJECTS } from '../../.dependency-cruiser.mjs';
 
-/** One file that breaks exactly one boundary rule. */
+/** A source file that deliberately violates one module boundary rule. */
 export interface Plant {
-  /** The rule that has to catch it. */
+  /** The name of the rule that must report the file. */
   readonly rule: string;
   readonly path: string;
   readonly source: string;
@@ -50,37 +50,37 @@ const VALUE_PLANTS: readonly (readonly [string, string])[] = [
   ['audio', 'domain'],
 ];
 
-/** A tree without any violation, in which the plants are put; it shows besides that the rules let pass what they should. */
+/** A project that satisfies every rule. Tests check it as is, and again with the violations added. */
 export const SOUND_TREE: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     [...Object.keys(FOLDER_PLANTS).map((folder) => `${folder}/index`), 'domain/selectors'].map((folder) => [
       `src/${folder}.ts`,
-      `export const door = '${folder}';\nexport interface Door { readonly name: string }\n`,
+      `export const entry = '${folder}';\nexport interface Entry { readonly name: string }\n`,
     ]),
   ),
   'src/kernel/statechart-host.ts': "import { setup } from 'xstate';\nexport const host = setup;\n",
-  'src/domain/rules/rule.ts': "import { door } from '#kernel';\nexport const rule = door;\n",
+  'src/domain/rules/rule.ts': "import { entry } from '#kernel';\nexport const rule = entry;\n",
   'src/domain/engine/steps.ts':
     "import { rule } from '../cluster/quorum.ts';\nexport const steps = [rule];\nexport type Steps = 1;\n",
   'src/domain/cluster/quorum.ts':
     "import { tables } from '../core/tables.ts';\nexport const rule = tables;\n",
   'src/domain/core/tables.ts':
     "import type { Steps } from '../engine/types.ts';\nexport const tables = 1 satisfies Steps;\n",
-  'src/domain/engine/types.ts': "import { door } from '#kernel';\nexport type Steps = 1 | typeof door;\n",
-  'src/content/typed.ts': "import type { Door } from '#domain';\nexport type Content = Door;\n",
+  'src/domain/engine/types.ts': "import { entry } from '#kernel';\nexport type Steps = 1 | typeof entry;\n",
+  'src/content/typed.ts': "import type { Entry } from '#domain';\nexport type Content = Entry;\n",
   'src/consoles/typed.ts': [
-    "import type { Door } from '#domain';",
-    "import { door } from '#domain/selectors';",
-    "import { door as session } from '#session';",
-    'export const used = [door, session];',
-    'export type Console = Door;',
+    "import type { Entry } from '#domain';",
+    "import { entry } from '#domain/selectors';",
+    "import { entry as session } from '#session';",
+    'export const used = [entry, session];',
+    'export type Console = Entry;',
   ].join('\n'),
   'src/rack/scene/scene.ts': [
     "import Phaser from 'phaser';",
-    "import { door } from '#rack/model';",
-    "import type { Door } from '#session';",
-    'export const scene = [Phaser, door];',
-    'export type Scene = Door;',
+    "import { entry } from '#rack/model';",
+    "import type { Entry } from '#session';",
+    'export const scene = [Phaser, entry];',
+    'export type Scene = Entry;',
   ].join('\n'),
   'src/cli/main.ts':
     "import { readFileSync } from 'node:fs';\nimport '#scenarios';\nimport '#prompt';\nimport '#server';\nexport const read = readFileSync;\n",
@@ -99,7 +99,7 @@ export const SOUND_TREE: Readonly<Record<string, string>> = {
   'src/cli/index.ts': "export * from './main.ts';\n",
 };
 
-/** A violation of every rule. */
+/** At least one violation for each rule. */
 export const BOUNDARY_PLANTS: readonly Plant[] = [
   ...Object.entries(FOLDER_PLANTS).flatMap(([folder, plant]) => [
     { rule: `folders-of-${folder}`, path: `src/${folder}/plant-folder.ts`, source: importing(plant.folder) },
@@ -155,7 +155,7 @@ export const BOUNDARY_PLANTS: readonly Plant[] = [
     path: 'src/kernel/plant-second-host.ts',
     source: importing('xstate'),
   },
-  // The type alone is enough: it drags the whole of phaser.d.ts into the compilation of the model.
+  // Even a type-only import is a violation, because it adds all of phaser.d.ts to the model's compilation.
   {
     rule: 'phaser-in-scene-only',
     path: 'src/rack/model/plant-phaser.ts',
@@ -176,7 +176,7 @@ export const BOUNDARY_PLANTS: readonly Plant[] = [
     path: 'src/domain/plant-test-support.ts',
     source: importing('../../test/support/helper.ts'),
   },
-  // A dialog that takes its props from the file that opens it.
+  // A typical cycle, in which a dialog imports its props type from the file that opens it.
   {
     rule: 'no-circular',
     path: 'src/ui/plant-window.ts',
@@ -193,7 +193,7 @@ export const BOUNDARY_PLANTS: readonly Plant[] = [
   { rule: 'not-to-unresolvable', path: 'src/domain/plant-lost.ts', source: importing('./gone.ts') },
 ];
 
-/** What the plants import and that is no violation by itself. */
+/** Files that the violation fixtures import. These files do not violate any rules themselves. */
 export const PLANT_PROPS: Readonly<Record<string, string>> = {
   'test/support/helper.ts': "import { lost } from './other.ts';\nexport const imported = lost;\n",
   'test/support/other.ts': 'export const lost = 1;\n',

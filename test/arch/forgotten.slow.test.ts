@@ -5,10 +5,10 @@ const ENGINE = ['src/domain', 'src/kernel', 'node_modules/zod'];
 const CONSOLES = 'src/consoles/consoles.ts';
 const BOTH_LISTS = ['src/levels/index.ts', 'src/levels/console-ids.ts'];
 
-describe('a field of a command that is only in its type', () => {
+describe("a command field that is missing from the command's schema", () => {
   const path = 'src/domain/cluster/commands/rename-group.ts';
 
-  it('does not compile', () => {
+  it('causes a compile error', () => {
     const plant = {
       path,
       find: "readonly type: 'renameGroup';",
@@ -19,20 +19,20 @@ describe('a field of a command that is only in its type', () => {
   });
 });
 
-describe('a kind of fault', () => {
+describe('a new fault kind', () => {
   const plant = {
     path: 'src/domain/run/faults/hardware-faults.ts',
     find: 'readonly power: true;',
     replace: 'readonly power: true; readonly flood: true;',
   };
 
-  it('does not compile while nothing says what it does', () => {
+  it('does not compile without a fault spec', () => {
     const path = 'src/domain/run/faults/fault-specs.ts';
     expect(complaintsAbout(path, ENGINE, plant)).toContainEqual(expect.stringContaining("'flood'"));
     expect(complaintsAbout(path, ENGINE)).toEqual([]);
   });
 
-  it('does not compile without its texts', () => {
+  it('does not compile without its translation keys', () => {
     const path = 'src/content/values.ts';
     const followed = [...ENGINE, 'src/content', 'src/i18n'];
     expect(complaintsAbout(path, followed, plant)).toContainEqual(expect.stringContaining('faultKind.flood'));
@@ -40,8 +40,8 @@ describe('a kind of fault', () => {
   });
 });
 
-describe('a console that stands in one list only does not compile', () => {
-  it('when levels can name it and no desktop has it', () => {
+describe('the console registry', () => {
+  it('does not compile if a console ID has no entry', () => {
     const plant = {
       path: 'src/levels/console-ids.ts',
       find: '] as const',
@@ -52,14 +52,14 @@ describe('a console that stands in one list only does not compile', () => {
     );
   });
 
-  it('when it has a window and no level can name it', () => {
+  it('does not compile if an entry has no console ID', () => {
     const plant = { path: CONSOLES, find: '  services: {', replace: '  regedit: {},\n  services: {' };
     expect(complaintsAbout(CONSOLES, BOTH_LISTS, plant)).toContainEqual(
       expect.stringContaining("'regedit' does not exist in type"),
     );
   });
 
-  it('and nothing is said of those that stand in both', () => {
+  it('compiles if the entries match the console IDs', () => {
     const complaints = complaintsAbout(CONSOLES, BOTH_LISTS);
     expect(complaints.filter((text) => !text.startsWith('Cannot find module'))).toEqual([]);
   });

@@ -5,10 +5,13 @@ import { describe, expect, it } from 'vitest';
 
 const IGNORED = new Set(['.git', '.cache', 'node_modules', 'dist', 'program', 'test-results']);
 const BINARY = /\.(png|jpg|webp|woff2?|mp3|ogg|wav|ico|gz)$/;
-/** This file spells out what it looks for. */
+/** This file is excluded from searches because it contains the search patterns. */
 const SELF = 'test/arch/repository.test.ts';
 
-/** Tracked files; where there is no git, as in an unpacked archive, all files that are not built or installed. */
+/**
+ * Lists the files that Git does not ignore. Without Git (for example, in an extracted archive), lists all
+ * files except build output and installed packages.
+ */
 function projectFiles(): readonly string[] {
   const git = spawnSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
     encoding: 'utf8',
@@ -38,7 +41,7 @@ function linesWith(pattern: RegExp): readonly string[] {
     );
 }
 
-/** A file that was deleted and not yet committed reads as empty. */
+/** Reads a file. Returns an empty string if the file has been deleted but is still tracked. */
 function readText(path: string): string {
   try {
     return readFileSync(path, 'utf8');
@@ -64,7 +67,7 @@ function lockedPackages(): readonly (readonly [string, LockedPackage])[] {
   return Object.entries(lock.packages).filter(([path]) => path !== '');
 }
 
-/** Whether a package is not for Linux on x64 with glibc, where the tests run. */
+/** Whether an optional package targets a platform other than the test platform (Linux x64 with glibc). */
 function isForOtherSystem({ optional, os, cpu, libc }: LockedPackage): boolean {
   if (optional !== true || os === undefined) return false;
   const isOurs = os.includes('linux') && cpu?.includes('x64') === true && libc?.includes('musl') !== true;
@@ -72,15 +75,15 @@ function isForOtherSystem({ optional, os, cpu, libc }: LockedPackage): boolean {
 }
 
 describe('repository', () => {
-  it('has files to look at', () => {
+  it('contains files to check', () => {
     expect(projectFiles().length).toBeGreaterThan(80);
   });
 
-  it('names no path of somebody’s machine', () => {
+  it('contains no machine-specific paths', () => {
     expect(linesWith(/(?:^|["'`\s(=])\/(?:home|Users|root|work|tmp|opt|mnt)\/[\w.-]/)).toEqual([]);
   });
 
-  it('names no package registry', () => {
+  it('contains no package registry URLs', () => {
     expect(
       linesWith(
         /registry\.npmjs\.org|registry\.yarnpkg\.com|https?:\/\/[^\s"']*(?:artifactory|nexus|verdaccio)/,
@@ -88,18 +91,18 @@ describe('repository', () => {
     ).toEqual([]);
   });
 
-  it('locks packages by version and checksum, not by address', () => {
+  it('locks packages by version and checksum, without download URLs', () => {
     const packages = lockedPackages();
     expect(packages.length).toBeGreaterThan(100);
     expect(packages.filter(([, entry]) => entry.resolved !== undefined).map(([path]) => path)).toEqual([]);
-    // Programs for other systems may come without: a registry that leaves them out cannot tell their checksum.
+    // Binaries for other platforms may have no checksum, because some registries do not serve them.
     const unproven = packages.filter(
       ([, entry]) => entry.integrity === undefined && !isForOtherSystem(entry),
     );
     expect(unproven.map(([path]) => path)).toEqual([]);
   });
 
-  it('locks the packages of every system, without which a clean install refuses the lockfile', () => {
+  it('locks the optional packages for all platforms, as npm ci requires', () => {
     const packages = lockedPackages();
     const paths = new Set(packages.map(([path]) => path));
     const wanted = packages.flatMap(([path, entry]) =>
@@ -112,7 +115,7 @@ describe('repository', () => {
     expect(missing).toEqual([]);
   });
 
-  it('pins every package to one version', () => {
+  it('pins every dependency to an exact version', () => {
     const manifest = JSON.parse(readFileSync('package.json', 'utf8')) as Record<
       string,
       Record<string, string>

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 
-/** What a tool of the project printed, and whether it failed. */
+/** Runs a Node.js script. Returns its combined output and whether it failed. */
 export function run(
   script: string,
   ...args: string[]
@@ -13,7 +13,7 @@ export function run(
   });
 }
 
-/** What it printed when it failed, and nothing when all was well. */
+/** Runs a Node.js script. Returns its output if it fails, or an empty string if it succeeds. */
 export async function complaints(script: string, ...args: string[]): Promise<string> {
   const { failed, text } = await run(script, ...args);
   return failed ? `failed: ${text}` : '';

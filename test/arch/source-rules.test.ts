@@ -7,15 +7,15 @@ import { findSizeExcess } from '../../scripts/checks/size-limits.ts';
 import { readSources, showFinding } from '../../scripts/checks/source-files.ts';
 import sizeDebt from './size-debt.json' with { type: 'json' };
 
-/** Components that are longer than a function may be, with the lines they may have. This list may only become shorter. */
+/** Line limits for components that exceed the maximum function length. Do not add entries to this list. */
 const SIZE_DEBT: Readonly<Record<string, number>> = sizeDebt;
 
 const PLANTED = 'test/arch/planted';
 const everything = readSources('.', ['src', 'scripts', 'test'], /^test\/arch\/planted\//);
 const product = everything.filter(({ path }) => path.startsWith('src/'));
 
-describe('the checks of the source', () => {
-  it('read the whole product', () => {
+describe('source checks', () => {
+  it('scan all product source files', () => {
     expect(product.length).toBeGreaterThan(60);
     for (const folder of ENGINE_FOLDERS) {
       expect(
@@ -26,12 +26,12 @@ describe('the checks of the source', () => {
   });
 });
 
-describe('bans in the engine', () => {
-  it('are kept by the product', () => {
+describe('banned engine constructs', () => {
+  it('do not occur in the engine', () => {
     expect(findEngineBans(readSources('.', ENGINE_FOLDERS)).map(showFinding)).toEqual([]);
   });
 
-  it('catch each planted violation and nothing else', () => {
+  it('are detected on exactly the marked fixture lines', () => {
     const root = `${PLANTED}/engine-bans`;
     const [file] = readSources(root, ['src/domain']);
     const lines = readFileSync(`${root}/${file?.path}`, 'utf8').split('\n');
@@ -41,7 +41,7 @@ describe('bans in the engine', () => {
     expect([...found]).toEqual(planted);
   });
 
-  it('include the platform, which the compiler does not know there', () => {
+  it('include browser and Node.js globals, which do not compile', () => {
     const { config } = ts.readConfigFile('tsconfig.engine.json', ts.sys.readFile);
     const { options } = ts.parseJsonConfigFileContent(config, ts.sys, '.');
     const program = ts.createProgram([`${PLANTED}/engine-library/uses-the-platform.ts`], options);
@@ -64,34 +64,34 @@ describe('bans in the engine', () => {
   });
 });
 
-describe('the global name Phaser', () => {
-  it('is used in the scene only', () => {
+describe('the Phaser global', () => {
+  it('is used only in the rack scene', () => {
     expect(findPhaserGlobal(product).map(showFinding)).toEqual([]);
   });
 
-  it('is caught where it is planted', () => {
+  it('is detected in a fixture outside the rack scene', () => {
     const found = findPhaserGlobal(readSources(`${PLANTED}/phaser-global`, ['src'])).map(showFinding);
-    expect(found).toEqual(['src/rack/model/global-type.ts:1: Phaser only under src/rack/scene']);
+    expect(found).toEqual(['src/rack/model/global-type.ts:1: Phaser can be used only in src/rack/scene']);
   });
 });
 
-describe('the limits of size', () => {
+describe('size limits', () => {
   const excesses = findSizeExcess(everything);
 
-  it('are kept everywhere but where the debt is written down', () => {
+  it('are met by all files except those in size-debt.json', () => {
     const unknown = excesses.filter(({ path, lines }) => lines > (SIZE_DEBT[path] ?? 0));
     expect(unknown.map(showFinding)).toEqual([]);
   });
 
-  it('have no debt on the list that was paid', () => {
+  it('have no obsolete exceptions in size-debt.json', () => {
     const owing = new Set(excesses.map(({ path }) => path));
     expect(Object.keys(SIZE_DEBT).filter((path) => !owing.has(path))).toEqual([]);
   });
 
-  it('catch a long file and a long function', () => {
+  it('reject a file and a function that are too long', () => {
     expect(findSizeExcess(readSources(`${PLANTED}/size`, ['src'])).map(showFinding)).toEqual([
-      'src/long-file.ts:401: 401 lines, at most 400',
-      'src/long-function.ts:1: a function of 74 lines, at most 70',
+      'src/long-file.ts:401: file has 401 lines; the limit is 400',
+      'src/long-function.ts:1: function has 74 lines; the limit is 70',
     ]);
   });
 });

@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { complaints, run } from './run-tool.ts';
 
 const COMPILER = 'node_modules/typescript-native/bin/tsc';
-/** Parallel checkers repeat each other's work, and the other cores are busy with tests. */
+/**
+ * Use one type checker, because parallel checkers duplicate work and compete with other tests for CPU time.
+ */
 const ONE_CHECKER = ['--checkers', '1'];
 
-/** Tests and not steps before the tests, so that one run tells about all of them and ends in one closing line. */
+/** These checks run as tests so that a single run reports all failures in one summary. */
 describe('toolchain', () => {
   it.each(['engine', 'web', 'node'])('the compiler accepts tsconfig.%s.json', async (name) => {
     const { failed, text } = await run(
@@ -22,13 +24,13 @@ describe('toolchain', () => {
     expect(files.length).toBeGreaterThan(60);
   });
 
-  it('the compiler refuses what is planted', async () => {
+  it('the compiler rejects a deliberate type error', async () => {
     expect(await complaints(COMPILER, '-p', 'test/arch/planted/types/tsconfig.json')).toContain(
       "error TS2322: Type 'string' is not assignable to type 'number'",
     );
   });
 
-  it('the linter and the formatter find nothing', async () => {
+  it('the linter and the formatter report no problems', async () => {
     expect(
       await complaints('node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'),
     ).toBe('');

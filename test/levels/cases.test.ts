@@ -7,8 +7,8 @@ import { compileWith, fileText, levelCalled } from './support.ts';
 
 const levels = builtInLevels().map(levelCalled);
 
-describe('the cases of the course', () => {
-  it('have every kind of fault', () => {
+describe('built-in levels', () => {
+  it('cover every fault kind', () => {
     const kinds = levels.flatMap(({ setup, past, twists = [] }) =>
       [{ faults: setup.faults, past: past?.steps ?? [] }, ...twists.flatMap(({ from }) => from)].flatMap(
         (one) => [
@@ -20,28 +20,34 @@ describe('the cases of the course', () => {
     expect([...new Set(kinds)].sort()).toEqual(Object.keys(faultSpecs).sort());
   });
 
-  it.each(levels.filter(({ twists }) => twists !== undefined))('are twenty or more in $id', (level) => {
-    const cases = new Set<string | undefined>();
-    for (let seed = 1; seed <= 200 && cases.size < 20; seed++)
-      cases.add(dealLevel(level, seed).drawn?.join());
-    expect(cases.size).toBe(20);
-  });
+  it.each(levels.filter(({ twists }) => twists !== undefined))(
+    'offer at least 20 variant combinations in $id',
+    (level) => {
+      const cases = new Set<string | undefined>();
+      for (let seed = 1; seed <= 200 && cases.size < 20; seed++)
+        cases.add(dealLevel(level, seed).drawn?.join());
+      expect(cases.size).toBe(20);
+    },
+  );
 
   const tempting = levels.filter((level) => level.tempting !== undefined);
 
-  it('have a tempting answer in ten levels or more, of which a candidate learns nothing', () => {
+  it('include at least 10 with a tempting mistake, which is hidden from exam candidates', () => {
     expect(tempting.length).toBeGreaterThanOrEqual(10);
     expect(JSON.stringify(tempting.map(withoutHelp))).not.toContain('"tempting"');
   });
 
-  it.each(tempting)('cost more with the tempting answer in $id', (level) => {
-    const answers = answersTo({ level: dealLevel(level, 1), seed: 1 });
-    expect(answers?.right.isWon).toBe(true);
-    expect(answers?.tempting[0]?.lostUserMs).toBeGreaterThan(answers?.right.lostUserMs ?? Number.NaN);
-  });
+  it.each(tempting)(
+    'incur more downtime with the tempting mistake than with the solution in $id',
+    (level) => {
+      const answers = answersTo({ level: dealLevel(level, 1), seed: 1 });
+      expect(answers?.right.isWon).toBe(true);
+      expect(answers?.tempting[0]?.lostUserMs).toBeGreaterThan(answers?.right.lostUserMs ?? Number.NaN);
+    },
+  );
 });
 
-describe('a case that is written wrongly', () => {
+describe('an invalid level definition', () => {
   const fault = (rest: string) => `faults:\n  - { id: more, delay: [1m, 2m], ${rest} }`;
   const colleague = (rest: string) => `colleagues: [{ ${rest} }]\nfaults:`;
   const pause = 'do: { type: pauseNode, node: NODE1 }';
@@ -52,12 +58,12 @@ describe('a case that is written wrongly', () => {
     ['value.command', colleague('id: tom, delay: [1m, 2m], do: { type: pauseNode }')],
     ['fault.window', colleague(`id: tom, delay: [2m, 1m], ${pause}`)],
     ['name.duplicate', colleague(`id: power-loss, delay: [1m, 2m], ${pause}`)],
-  ])('is refused with %s', (code, text) => {
+  ])('is rejected with %s', (code, text) => {
     const { errors } = compileWith('level', fileText('level').replace(/^faults:/m, text));
     expect(errors.map((error) => error.code)).toEqual([code]);
   });
 
-  it('is told that a tempting blunder needs its sentence in each language', () => {
+  it('is rejected if a tempting mistake has no description, with one error per language', () => {
     const { errors } = compileWith(
       'blunders',
       fileText('blunders').replace(/^ {4}expect:/m, '    tempting: true\n$&'),

@@ -9,13 +9,15 @@ const MUTATIONS = 200;
 
 interface Mutation {
   readonly text: string;
-  /** Path of what was changed, as errors write it; null when the syntax itself was broken. */
+  /**
+   * The path of the mutated value in the format that errors use, or null for a syntax error or truncation.
+   */
   readonly path: string | null;
 }
 
 type Pick = (below: number) => number;
 
-/** Every key of every mapping below a node, with its path. */
+/** Recursively collects all mapping keys under `node`, with their paths. */
 function keysOf(
   node: unknown,
   path: string,
@@ -34,7 +36,7 @@ function keysOf(
   return found;
 }
 
-/** A key that nothing knows: "nodez" for "node". */
+/** Misspells a random key, for example by changing "node" to "nodez". */
 function misspellKey(source: string, pick: Pick): Mutation {
   const document = parseDocument(source);
   const keys = keysOf(document.contents, '', []);
@@ -45,7 +47,7 @@ function misspellKey(source: string, pick: Pick): Mutation {
   return { text: document.toString(), path: chosen.parent };
 }
 
-/** A value of a kind that is possible nowhere. */
+/** Replaces a random scalar with an object that no field accepts. */
 function wrongType(source: string, pick: Pick): Mutation {
   const document = parseDocument(source);
   const leaves = keysOf(document.contents, '', []).filter(({ pair }) => isScalar(pair.value));
@@ -55,7 +57,7 @@ function wrongType(source: string, pick: Pick): Mutation {
   return { text: document.toString(), path: chosen.path };
 }
 
-/** A name, port or choice that does not exist. */
+/** Replaces a name, port or enum value with one that does not exist. */
 function wrongName(source: string, pick: Pick): Mutation {
   const document = parseDocument(source);
   const names = /^(from|to|kind|model|array|device|controller|fault|letter|type|after|outcome|adapter)$/;
@@ -72,7 +74,7 @@ function wrongName(source: string, pick: Pick): Mutation {
   return { text: document.toString(), path: chosen.path };
 }
 
-/** Broken YAML: a bracket that closes nothing, a key twice, a tab. */
+/** Inserts a YAML syntax error: an unmatched bracket or quotation mark, a duplicate key, or a tab. */
 function brokenSyntax(source: string, pick: Pick): Mutation {
   const lines = source.split('\n');
   const topLevel = lines.flatMap((line, index) => (/^[a-z]\w*:/i.test(line) ? [index] : []));
@@ -82,19 +84,19 @@ function brokenSyntax(source: string, pick: Pick): Mutation {
   return { text: lines.join('\n'), path: null };
 }
 
-/** The end of the file is gone. */
+/** Truncates the file at a random position. */
 function truncated(source: string, pick: Pick): Mutation {
   return { text: source.slice(0, pick(Math.floor(source.length * 0.6))), path: null };
 }
 
-describe('mutated level files', () => {
-  it(`refuses ${MUTATIONS} of them with a message that names the place`, () => {
+describe('the level compiler', () => {
+  it(`rejects ${MUTATIONS} mutated files and reports the location of each error`, () => {
     const keys = Object.keys(levelFiles) as FileKey[];
     for (let seed = 1; seed <= MUTATIONS; seed++) {
       const pick = numbersFrom(seed * 7919);
       const key = keys[seed % keys.length] ?? 'level';
       const kinds = [misspellKey, wrongType, wrongName, brokenSyntax];
-      // A script that ends early is still a script: only the level itself is cut.
+      // Only level.yaml is truncated, because a truncated script can still be valid.
       const mutate =
         key === 'level' && seed % 25 === 0 ? truncated : (kinds[pick(kinds.length)] ?? wrongType);
       const { text, path } = mutate(fileText(key), pick);

@@ -5,7 +5,7 @@ import { builtInLevels, loadLevel } from '../../src/cli/load-level.ts';
 const PROOF = { seeds: Number(process.env['LEVEL_SEEDS'] ?? 8), deepSeeds: 2 };
 
 describe.each(builtInLevels())('level %s', (id) => {
-  it(`is won by its solution on ${PROOF.seeds} seeds, lost by doing nothing, and judges its blunders`, () => {
+  it(`passes validation on ${PROOF.seeds} seeds, including its idle run and faulty runs`, () => {
     const level = loadLevel(id);
     expect(level.ok ? [] : level.error).toEqual([]);
     if (!level.ok) return;

@@ -24,7 +24,10 @@ beforeAll(() => {
 
 const open = (json: unknown) => openSave(json, (id) => (id === level.id ? level : null));
 
-/** The save with other content and a seal that fits it: only the replay or the shape can tell. */
+/**
+ * Modifies a copy of the save and recalculates its checksum, so that only schema validation or replay can
+ * detect the change.
+ */
 function resealed(change: (content: Loose) => void): string {
   const { seal: _seal, ...content } = JSON.parse(JSON.stringify(save)) as SaveFile;
   change(content as Loose);
@@ -45,7 +48,7 @@ const mutations: readonly ((pick: Pick) => string)[] = [
   },
   function digitChanged(pick) {
     const text = JSON.stringify(save);
-    // The world is only looked at when the log no longer means anything.
+    // Skip the stored world, which is used only when the log can no longer be replayed.
     const digits = [...text.slice(0, text.indexOf('"world":')).matchAll(/\d/g)].map((match) => match.index);
     const at = digits[pick(digits.length)] ?? 0;
     return text.slice(0, at) + String((Number(text[at]) + 1) % 10) + text.slice(at + 1);
@@ -124,14 +127,14 @@ const mutations: readonly ((pick: Pick) => string)[] = [
   },
 ];
 
-describe('mutated saves', () => {
-  it('opens the save that was not touched, to the same hash', () => {
+describe('save validation', () => {
+  it('opens an unmodified save and reproduces its hash', () => {
     const opened = open(JSON.stringify(save));
     expect(opened.ok && opened.value.hash()).toBe(save.hash);
     expect(opened.ok && opened.value.save()).toEqual(save);
   });
 
-  it(`refuses ${MUTATIONS} mutated ones with a message that names the place`, () => {
+  it(`rejects ${MUTATIONS} mutated saves and reports the location of each error`, () => {
     for (let seed = 1; seed <= MUTATIONS; seed++) {
       const mutate = mutations[seed % mutations.length] ?? mutations[0];
       const text = mutate?.(numbersFrom(seed * 104_729)) ?? '';
@@ -144,7 +147,7 @@ describe('mutated saves', () => {
     }
   }, 600_000);
 
-  it('says what is wrong with each kind', () => {
+  it('reports a specific error code and path for each type of problem', () => {
     const codeOf = (json: unknown) => {
       const opened = open(json);
       return opened.ok ? 'opened' : `${opened.error.code} ${opened.error.path}`;

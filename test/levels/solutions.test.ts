@@ -4,10 +4,10 @@ import { createSession, dealLevel, runScript } from '#session';
 import { builtInLevels } from '../../src/cli/load-level.ts';
 import { levelCalled } from './support.ts';
 
-/** The slow tier validates each level on seeds 1 to 8. */
+/** The slow tests already validate each level on seeds 1 to 8. */
 const seed = 9;
 
-it.each(builtInLevels())('the solution of level %s earns gold', (id) => {
+it.each(builtInLevels())('the reference solution for level %s earns gold', (id) => {
   const level = levelCalled(id);
   const session = createSession({ level, seed });
   const { refused } = runScript(session, dealLevel(level, seed).reference, level.setup.deadlineMs + 1);

@@ -9,7 +9,7 @@ import {
 import { parseYaml, type YamlFile } from '../../src/authoring/parse-yaml.ts';
 import { loadLevel } from '../../src/cli/load-level.ts';
 
-/** The files of level 01 by the key under which the compiler knows them. */
+/** The names of a level's files, keyed by their location in `LevelSources`. */
 export const levelFiles = {
   level: 'level.yaml',
   solution: 'solution.yaml',
@@ -18,17 +18,16 @@ export const levelFiles = {
   'text de': 'text.de.yaml',
 } as const;
 
-/** The key of a file. */
 export type FileKey = keyof typeof levelFiles;
 
-/** The text of one file of a level, of level 01 by itself. */
+/** Reads a source file from a built-in level, which defaults to level 01. */
 export function fileText(key: FileKey, level = '01-first-cluster'): string {
   return readFileSync(new URL(`../../levels/${level}/${levelFiles[key]}`, import.meta.url), 'utf8');
 }
 
 const compiled = new Map<string, ProvableLevel>();
 
-/** A built-in level, compiled once a test file. */
+/** Compiles a built-in level and caches it for the rest of the test file. */
 export function levelCalled(id: string): ProvableLevel {
   const known = compiled.get(id);
   if (known !== undefined) return known;
@@ -38,7 +37,6 @@ export function levelCalled(id: string): ProvableLevel {
   return level.value;
 }
 
-/** Level 01. */
 export const levelOne = (): ProvableLevel => levelCalled('01-first-cluster');
 
 const kindOf = (key: FileKey) => (key.startsWith('text') ? 'prose' : 'names');
@@ -51,7 +49,9 @@ function original(key: FileKey): YamlFile {
   return known;
 }
 
-/** Compiles level 01 with one file replaced by another text; syntax problems come as errors too. */
+/**
+ * Compiles level 01 with the contents of one file replaced by `text`. The errors include YAML syntax errors.
+ */
 export function compileWith(
   key: FileKey,
   text: string,

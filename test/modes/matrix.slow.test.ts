@@ -77,7 +77,9 @@ async function resume(keeper: Keeper, id: string): Promise<Session> {
   return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
 }
 
-/** Plays the solution at a desk, and returns the medal once the server has the same result. */
+/**
+ * Plays the reference solution as a trainee and returns the medal after the server has verified the result.
+ */
 async function solveAt(token: string) {
   // The server picks seeds at random. A fixed one keeps the test reproducible.
   await database.all('update seats set seed = $1', SEED);
@@ -168,7 +170,7 @@ it('LTI returns a grade for every level', async () => {
 describe('exam lab', () => {
   const bank = questionBank();
   let examServer: TestServer;
-  /** A bank whose only exam consists of one lab, and has that level's id. */
+  /** Builds a question bank with a single one-lab exam, which has the same ID as the lab's level. */
   const stockOf = (id: string) => {
     const rooms = bank.rooms.filter(({ level }) => level === id);
     const tasks = [{ objective: rooms[0]?.objectives[0] ?? '', items: 0, rooms: 1 }];

@@ -23,8 +23,8 @@ const world9: OldWorld = {
   events: [online(names.plain), online(names.kerberos)],
 };
 
-describe('a world of rules 9', () => {
-  it('has a computer object for each name that was online with Kerberos (O-1)', () => {
+describe('migration from rules version 9', () => {
+  it('creates a computer object for each network name that was online with Kerberos (O-1)', () => {
     const world = migrateWorld(world9, 9);
     expect(world?.directory).toEqual({
       domain: 'corp.example',

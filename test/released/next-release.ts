@@ -8,7 +8,7 @@ import { simVersion } from '#domain';
 const SOURCES = ['src', 'scripts', 'levels', 'items', 'exams', 'public', 'test', 'docs'];
 
 /**
- * A temporary copy of the product with the kinds of change that a later release brings: new rules, stricter medals,
+ * A temporary copy of the product that simulates a future release. It has new rules, stricter medal limits,
  * edited levels and different answer keys.
  */
 export class NextRelease {
@@ -24,15 +24,16 @@ export class NextRelease {
       cpSync(name, join(this.folder, name), { recursive: true });
     symlinkSync(resolve('node_modules'), join(this.folder, 'node_modules'), 'junction');
     this.changeRules();
-    // Every level loses its solution, which does not change its hash. Even-numbered levels get a new hash too.
+    // Remove all reference solutions, which does not affect level hashes. Then extend the time limit of
+    // even-numbered levels so that their hashes change.
     this.edit('src/levels/compile-level.ts', (text) => text.replace(/^ {4}reference,/m, 'reference: [],'));
     for (const id of readdirSync('levels').filter((name) => /^\d[02468]/.test(name)))
       this.edit(`levels/${id}/level.yaml`, (text) =>
         text.replace(/^deadline: (\d+)/m, (_, n) => `deadline: ${Number(n) + 1}`),
       );
-    // Every answer key moves to the next option.
+    // Shift every answer key to the next option.
     this.edit('src/cli/items/read-stock.ts', (text) =>
-      text.replace('export function readStock(', `${ROTATE_KEYS}\nfunction readOriginalStock(`),
+      text.replace(/export function (read\w+)\(/, `${ROTATE_KEYS}\nfunction readOriginalBank(`),
     );
   }
 
@@ -63,11 +64,11 @@ export class NextRelease {
     this.edit('src/domain/engine/migrations.ts', (text) =>
       text.replace('migrations: { ', `migrations: { ${simVersion}: (world) => world, `),
     );
-    // Every cluster timer, such as failure detection, expires sooner.
-    this.edit('src/domain/engine/chart-runner.ts', (text) =>
+    // Shorten all cluster timers, such as the failure detection timeout.
+    this.edit('src/domain/core/chart-runner.ts', (text) =>
       text.replace('  return value;', '  return Math.ceil(value * 0.9);'),
     );
-    // A new run that matches the reference solution no longer earns gold.
+    // Tighten the medal limits so that the reference solution no longer earns gold in a new run.
     this.edit('src/domain/run/score.ts', (text) =>
       text
         .replace(/medalLimits = { gold: \d+/, 'medalLimits = { gold: -50')
@@ -79,7 +80,7 @@ export class NextRelease {
     const file = join(this.folder, path);
     const before = readFileSync(file, 'utf8');
     const after = change(before);
-    if (after === before) throw new Error(`The planted change no longer applies to ${path}`);
+    if (after === before) throw new Error(`The patch no longer applies to ${path}`);
     writeFileSync(file, after);
   }
 
@@ -94,8 +95,9 @@ export class NextRelease {
   }
 }
 
-const ROTATE_KEYS = `export function readStock(...args) {
-  const bank = readOriginalStock(...args);
+/** A wrapper for the function that reads the question bank. `$1` is replaced with its name. */
+const ROTATE_KEYS = `export function $1(...args) {
+  const bank = readOriginalBank(...args);
   const rotate = (options) => options.map((option, index) => ({ ...option, isRight: options.at(index - 1).isRight }));
   return { ...bank, items: bank.items.map((item) => ({ ...item, options: rotate(item.options) })) };
 }`;

@@ -4,14 +4,14 @@ import { FIRST_RECORDED_RULES, openSave, type SaveFile } from '#session';
 import { loadArchivedEngine } from '../../src/released/archives.ts';
 import { nextRules, opened, playRest, read, releases, savedLevels } from './saved-runs.ts';
 
-describe.each(releases)('what was saved under rules %s', (release) => {
-  it.each(savedLevels(release))('%s goes on and is won', async (id) => {
+describe.each(releases)('a save from rules version %s', (release) => {
+  it.each(savedLevels(release))('%s can be resumed and completed', async (id) => {
     const session = await opened(read(release, `${id}.middle`));
     playRest(session, release, id);
     expect(session.report()).toMatchObject({ outcome: 'won' });
   });
 
-  it.each(savedLevels(release))('%s shows its debrief', async (id) => {
+  it.each(savedLevels(release))('%s keeps its debrief after a rule change', async (id) => {
     const today = await opened(read(release, `${id}.end`));
     const later = await opened(read(release, `${id}.end`), nextRules);
     expect(later.report()).toMatchObject({ outcome: 'won' });
@@ -28,8 +28,8 @@ it('every earlier rules version that a server may have stored has an archived en
     expect(await loadArchivedEngine(version), `rules ${version}`).not.toBeNull();
 });
 
-describe('a run of today', () => {
-  it('goes on under the rules to come, and is saved and opened there again', async () => {
+describe('a save from the current release', () => {
+  it('can be resumed, saved and reopened under the next rules version', async () => {
     const before = await opened(read('9', '01-first-cluster.middle'));
     const save = JSON.parse(JSON.stringify(before.save())) as SaveFile;
     const after = await opened(save, nextRules);
@@ -43,7 +43,7 @@ describe('a run of today', () => {
     expect(again.ok && again.value.log()).toHaveLength(1);
   });
 
-  it('is refused when its world was changed', async () => {
+  it('is rejected if its stored world has been modified', async () => {
     const save = JSON.parse(JSON.stringify((await opened(read('9', '01-first-cluster.middle'))).save()));
     save.world.mailUsers = 1;
     const result = openSave(save, () => null, nextRules);

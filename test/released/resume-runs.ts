@@ -1,4 +1,4 @@
-/* What a browser does after an upgrade. The upgrade test calls these functions inside the next release. */
+/* Simulates browser clients after an upgrade. The upgrade test calls these functions in the next release. */
 import type { HeldSeat } from '#exam';
 import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -23,11 +23,13 @@ function unwrap(opened: Result<Session, unknown>): Session {
 const open = async (save: unknown) => unwrap(await openAnySave(JSON.stringify(save), levelCalled));
 const toTheEnd = ({ entries, endMs }: Solution): Solution => ({ entries, endMs: endMs + 3_600_000 });
 
-/** For each level: the finished save's report, and the medal that the unfinished save goes on to earn. */
+/**
+ * Returns, for each level, the finished save's report and the medal earned by completing the unfinished save.
+ */
 export async function resumeSaves() {
   const results = [];
   for (const id of savedLevels('10')) {
-    // Saving and reopening shows that the migrated form keeps everything too.
+    // Save and reopen the run to check that the migrated save loses no data.
     const reopen = async (name: string) => open((await open(jsonFixture(`10/${id}.${name}.json`))).save());
     const running = await reopen('middle');
     playRest(running, '10', id);
@@ -41,7 +43,7 @@ export async function resumeSaves() {
   return results;
 }
 
-/** A new run of a released level, which shows the effect of the planted changes. */
+/** Plays a released level from the start to show the effect of the simulated release's changes. */
 export function playNewRun(id: string) {
   const { level, seed } = jsonFixture<SaveFile>(`10/${id}.end.json`);
   return {
@@ -50,7 +52,10 @@ export function playNewRun(id: string) {
   };
 }
 
-/** One trainee continues on a different computer, one from a save with unsynced work, and two only reconnect. */
+/**
+ * Resumes a class. One trainee continues on a different computer, one continues from a save with unsynced
+ * work, and the other two reconnect.
+ */
 export async function resumeClass(url: string, { tokens, remaining }: Center): Promise<void> {
   const fromServer = async (stored: StoredSeat) =>
     unwrap(await replayRun(stored.level, stored.seat.seed, stored));
@@ -63,10 +68,10 @@ export async function resumeClass(url: string, { tokens, remaining }: Center): P
       memory,
       name === 'Offline' ? fromSave : fromServer,
     );
-    await until(() => client.desk.memory().have === 1, 'the orders');
+    await until(() => client.desk.memory().have === 1, 'the instructor command');
     if (name === 'Faulted') client.work(1000);
     else client.play(toTheEnd(remaining.class));
-    await until(() => client.isAllKept(), 'the log');
+    await until(() => client.isAllKept(), 'the log to sync');
     client.close();
   }
 }

@@ -3,8 +3,8 @@ import type { SaveFile } from '#session';
 import { loadArchivedEngine } from '../../src/released/archives.ts';
 import { nextRules, opened, playRest, read, releases, savedLevels } from './saved-runs.ts';
 
-describe.each(releases)('a save from rules %s', (release) => {
-  it.each(savedLevels(release))('%s can be won after a rule change', async (id) => {
+describe.each(releases)('a save from rules version %s', (release) => {
+  it.each(savedLevels(release))('%s can be completed after a rule change', async (id) => {
     const session = await opened(read(release, `${id}.middle`), nextRules);
     expect(session.base).toMatchObject({ rules: Number(release), world: { simVersion: nextRules.version } });
     playRest(session, release, id);

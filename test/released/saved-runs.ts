@@ -28,7 +28,10 @@ export const savedLevels = (release: string): readonly string[] =>
     (name) => /^(.*)\.middle\.json/.exec(name)?.[1] ?? [],
   );
 
-/** Plays the rest of the release's solution. There is no command file if only waiting remains. */
+/**
+ * Plays the rest of the release's reference solution. If no commands remain, there is no `.rest.json` file
+ * and the function only advances time.
+ */
 export function playRest(session: Session, release: string, id: string): void {
   const file = `${release}/${id}.rest.json`;
   const steps = existsSync(`${import.meta.dirname}/${file}`)

@@ -19,12 +19,12 @@ interface FixtureRun {
   readonly at: number;
   readonly commands: number;
   readonly outcome: string;
-  /** The rest of the solution. */
+  /** The remaining commands in the reference solution. */
   readonly remaining: readonly { readonly at: number; readonly command: Command }[];
   readonly final: { readonly medal: string; readonly lostUserMs: number };
 }
 
-/** What release 8a3d0fce stored in the LMS and in the browser, with the results that it computed. */
+/** The data that release 8a3d0fce stored in the LMS and the browser, and the results that it calculated. */
 interface Fixture {
   readonly version: ScormVersion;
   readonly content: Content;
@@ -73,7 +73,7 @@ async function resume(store: Keeper, key: string): Promise<Session> {
 }
 
 it.each(['level-running', 'level-won', 'level-lost', 'course', 'exam-running', 'exam-passed'])(
-  '%s keeps its grade and results, also after this release has rewritten the suspend data',
+  '%s keeps its grade and results after this release rewrites the suspend data',
   async (name) => {
     const { open, activity, result, runs, exam, content } = load(name);
     await (await open()).write('settings', { language: 'de' });
@@ -90,7 +90,7 @@ it.each(['level-running', 'level-won', 'level-lost', 'course', 'exam-running', '
 );
 
 it.each(['level-running', 'course', 'exam-running'])(
-  '%s continues, moves to another computer and earns its original medal',
+  '%s can be resumed, transferred to another computer and completed with its original medal',
   async (name) => {
     const { open, openOnOriginalComputer, runs } = load(name);
     for (const [key, { outcome, remaining, final }] of Object.entries(runs)) {
@@ -125,9 +125,9 @@ it('an unfinished exam is graded with its original answer keys', async () => {
   );
 });
 
-it.each(['level-running', 'exam-passed'])('the browser store of %s opens whole', async (name) => {
+it.each(['level-running', 'exam-passed'])('all browser data for %s is preserved', async (name) => {
   const { openOnOriginalComputer, browser = {}, stored, activity, result } = load(name);
-  // The LMS missed everything after the first commit.
+  // Simulate an LMS that received only the first commit.
   stored['cmi.suspend_data'] = stored['cmi.suspend_data']?.split('.')[0] ?? '';
   stored['cmi.core.score.raw'] = '0';
   const store = await openOnOriginalComputer();
@@ -139,7 +139,7 @@ it.each(['level-running', 'exam-passed'])('the browser store of %s opens whole',
 });
 
 it.each(['', 'other'])(
-  'a released browser store gives no score to an attempt with suspend data %j',
+  'browser data from an earlier release does not set the score of an attempt with suspend data %j',
   async (data) => {
     const { openOnOriginalComputer, activity } = load('exam-passed');
     activity.stored = { 'cmi.suspend_data': data };

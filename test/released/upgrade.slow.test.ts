@@ -35,7 +35,7 @@ const resultOf = (name: string) =>
 const points = async () =>
   (await trainer.sitting(center.sitting.id)).candidates.map((candidate) => candidate.points);
 
-it('the planted changes alter the downtime, the medal and the level of a new run', async () => {
+it('the simulated release changes the downtime, medal and level hash of a new run', async () => {
   const { levelId, levelHash, report } = jsonFixture<SaveFile>('10/06-somebody-elses-cluster.end.json');
   const changed = await inNextRelease<ScoreReport & { levelHash: string }>('playNewRun', levelId);
   expect([report?.medal, changed.medal]).toEqual(['gold', 'silver']);
@@ -69,7 +69,7 @@ it('unfinished class runs continue, and each part is verified under its own rule
     { name: 'Finished', row: center.desks[0]?.row, attempts: [{ ...gold, simVersion: 10 }] },
     { name: 'Running', attempts: [{ ...gold, simVersion: simVersion + 1 }] },
     { name: 'Offline', attempts: [{ ...gold, simVersion: simVersion + 1 }] },
-    // The instructor's fault does not strike a second time after the migration.
+    // The instructor's fault must not be injected again after the migration.
     {
       name: 'Faulted',
       attempts: [
@@ -81,7 +81,7 @@ it('unfinished class runs continue, and each part is verified under its own rule
   ]);
 });
 
-it('a sitting keeps its results and certificates, and an unfinished lab continues', async () => {
+it('an exam session keeps its results and certificates, and an unfinished lab can be resumed', async () => {
   expect(await points()).toEqual([877, 877, null]);
   expect((await resultOf('Graded')).evidence).toEqual(jsonFixture('10/evidence-signed.json'));
   expect(await trainer.ask('GET', `certificates/${center.certificateCode}`)).toMatchObject({
@@ -93,7 +93,7 @@ it('a sitting keeps its results and certificates, and an unfinished lab continue
   expect(await points()).toEqual([877, 877, 877]);
 });
 
-it('withdrawing a missed question raises 877 points to 899', async () => {
+it('withdrawing an unanswered question raises the score from 877 to 899', async () => {
   await trainer.ask('POST', `trainer/exams/${center.sitting.id}/withdrawn`, {
     task: center.missedQuestion,
     why: 'Unclear',
@@ -101,7 +101,7 @@ it('withdrawing a missed question raises 877 points to 899', async () => {
   expect(await points()).toEqual([899, 899, 899]);
 });
 
-it('genuine evidence still agrees, and forged evidence still differs', async () => {
+it('genuine evidence still passes verification, and forged evidence still fails', async () => {
   const released = ['signed', 'unsigned'].map((name) => jsonFixture<Evidence>(`10/evidence-${name}.json`));
   const reissued = await Promise.all(
     ['Graded', 'Ungraded', 'Working'].map(async (name) => (await resultOf(name)).evidence),
@@ -117,11 +117,11 @@ it('genuine evidence still agrees, and forged evidence still differs', async () 
     verdicts.map((verdict) => verdict[0]),
     verdicts.join('\n'),
   ).toEqual(['0', '0', '0', '0', '0', '1']);
-  expect(verdicts[4]).toContain(`played under rules 10, then ${simVersion + 1}`);
+  expect(verdicts[4]).toContain(`Played with rules version 10, then ${simVersion + 1}`);
 });
 
 it.skipIf(process.platform === 'win32')(
-  'the clear-text password is gone from the database file',
+  'the plaintext password is removed from the database file',
   async () => {
     await server.kill('SIGTERM');
     expect(readFileSync(join(next.folder, 'data/classes.db')).includes(center.password)).toBe(false);

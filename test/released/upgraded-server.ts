@@ -8,7 +8,9 @@ import type { NextRelease } from './next-release.ts';
 
 export const center = jsonFixture<Center>('10/center.json');
 
-/** Starts the next release on the released database. Its clock is set back so that nothing has expired. */
+/**
+ * Starts the next release with the released database. The clock is set back so that no records have expired.
+ */
 export async function startUpgradedServer(next: NextRelease): Promise<ServerProcess> {
   const data = join(next.folder, 'data');
   mkdirSync(data);

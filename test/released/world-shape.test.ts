@@ -3,16 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { currentRules, simVersion } from '#domain';
 import { worldShape } from '../../scripts/checks/world-shape.ts';
 
-describe('the world that people have kept', () => {
-  it('has the fields that these rules know', () => {
+describe('the saved world format', () => {
+  it('matches the snapshot for the current rules version', () => {
     const kept = readFileSync(`${import.meta.dirname}/world-${simVersion}.txt`, 'utf8');
     expect(
       worldShape().split('\n'),
-      'raise simVersion, write a step in migrations.ts, then run scripts/release/keep-world-shape.ts',
+      'Increment simVersion, add a migration to migrations.ts, and run scripts/release/keep-world-shape.ts',
     ).toEqual(kept.split('\n'));
   });
 
-  it('has a way from every release to these rules', () => {
+  it('has a migration path from every release to the current rules version', () => {
     const released = readdirSync(import.meta.dirname)
       .filter((name) => /^\d+$/.test(name))
       .map(Number);

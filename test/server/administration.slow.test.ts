@@ -77,7 +77,7 @@ it.skipIf(process.platform === 'win32').each(['SIGTERM', 'SIGINT'] as const)(
   },
 );
 
-it('a running server keeps a second one out of its folder, but allows a password reset', async () => {
+it('a running server locks its data folder against other servers but allows a password reset', async () => {
   const storage = await newStorage('SQLite');
   const { server, trainer } = await serve(storage);
   expect(await tryToServe(...storage)).toMatch(/^1 Another class server is using .*$/);
@@ -133,7 +133,7 @@ describe.runIf(hasPostgres()).each([
     onTestFinished(() => clearInterval(working));
     await until(
       async () => (await Promise.all(clients.map(logOf))).every((log) => log.length > 5),
-      'some work',
+      'log entries from every trainee',
     );
     const file = join(newFolder(), 'class.backup');
     expect(await run('backup', file, ...source)).toMatch(/^0 /);
@@ -145,7 +145,7 @@ describe.runIf(hasPostgres()).each([
     clearInterval(working);
     await server.kill();
 
-    expect(await run('restore', file, ...target)).toMatch(/^0 .*classes and sittings: 2/);
+    expect(await run('restore', file, ...target)).toMatch(/^0 .*classes and exam sessions: 2/);
     await serve(target, port);
     await trainer.logOn(server.password);
     expect([await candidate.result(), await trainer.ask('GET', 'key')]).toEqual([result, key]);

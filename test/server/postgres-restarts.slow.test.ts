@@ -35,7 +35,7 @@ describe.runIf(hasPostgres())('a class server on PostgreSQL', () => {
     return database;
   }
 
-  it('can start on an empty database at the same time as others, and only one generates the password', async () => {
+  it('generates only one password when several instances start on an empty database', async () => {
     await (await connect()).all('create database empty');
     const databases = await Promise.all(
       [1, 2, 3, 4].map(() => connect(postgres.address.replace(/postgres$/, 'empty'))),
@@ -63,7 +63,7 @@ describe.runIf(hasPostgres())('a class server on PostgreSQL', () => {
     await expect.poll(() => client.desk.classTime().pace, { timeout: 30_000 }).toBe('paused');
   });
 
-  it(`survives ${RESTARTS} database restarts under ${TRAINEES} active trainees and loses nothing`, async () => {
+  it(`survives ${RESTARTS} database restarts with ${TRAINEES} active trainees and no data loss`, async () => {
     const { pid } = server;
     let restarts = 0;
     const disrupt = () => postgres.restart(restarts++ % 2 === 0 ? 'fast' : 'immediate');

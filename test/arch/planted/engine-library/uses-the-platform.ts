@@ -1,2 +1,2 @@
-// The compiler options of the engine know neither the browser nor Node: each of these names has to be unknown.
+// The engine is compiled without browser or Node.js types, so each of these globals must cause an error.
 export const unknown = [document, window, setTimeout, process, performance, fetch, crypto, console, structuredClone];

@@ -1,2 +1,2 @@
-/** Planted: the compiler must refuse it. */
+/** A deliberate type error that the compiler must report. */
 export const count: number = 'three';

@@ -1,4 +1,4 @@
-// Each line that ends in `// banned` has to be found, and no other.
+// The check must report exactly the lines that have a `// banned` marker.
 export const chance = Math.random(); // banned
 export const power = Math.pow(2, 0.5); // banned
 export const growth = Math.exp(1); // banned
@@ -25,13 +25,13 @@ export const soon = Promise.resolve(1); // banned
 export const lazy = () => import('./every-ban.ts'); // banned
 export const wide = globalThis; // banned
 
-// None of these is banned.
+// The following constructs are allowed.
 export const exact = Math.floor(Math.sqrt(2 ** 32)) + Math.max(1, 2);
 export const record = { Date: 1, Math: 2 };
 export const field = record.Date + record.Math;
 export interface Row {
   readonly Date: number;
 }
-// Words in text and comments: Math.random, new Date(), async, for (x in y).
+// Strings and comments are ignored: Math.random, new Date(), async, for (x in y).
 export const text = 'Math.random() and Date.now()';
 for (const value of [1, 2]) text.at(value);
