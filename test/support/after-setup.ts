@@ -5,7 +5,10 @@ import { twoNodeRoom } from './worlds.ts';
 
 let built: World | null = null;
 
-/** The two-node room with the cluster built and Exchange on both nodes, but no virtual server yet. Built once a file. */
+/**
+ * A two-node cluster with Exchange on both nodes but no virtual server yet. The world is built once and
+ * cached.
+ */
 export function afterSetup(): Run {
   const run = new Run(twoNodeRoom());
   if (built === null) {

@@ -6,15 +6,16 @@ import type { Page } from 'playwright-core';
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /**
- * Runs axe-core over the page, or over the part that `selector` names, and returns one line for each broken node. `knowsColours`:
- * the same part is asked about its contrasts in another size, which takes axe longer than all else.
+ * Runs axe-core on the page, or on the part that matches `selector`, and returns one line per failing
+ * element. Set `skipContrast` if contrast is checked at another viewport size, because it is by far the
+ * slowest rule.
  */
 export async function axeViolations(
   page: Page,
   selector?: string,
   knowsColours = false,
 ): Promise<readonly string[]> {
-  // Evaluated and not added as a script element, so that a content security policy does not stand in the way.
+  // A content security policy could block a script element, so the source is evaluated instead.
   if (!(await page.evaluate('typeof window.axe === "object"'))) await page.evaluate(axeSource);
   const options: RunOptions = {
     resultTypes: ['violations'],

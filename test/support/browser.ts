@@ -1,28 +1,31 @@
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { findChromium } from './find-chromium.ts';
 
-/** How a player sits in front of the game. */
+/** The browser settings to emulate for a page. */
 export interface PlayerSetup {
-  /** In CSS pixels; a laptop by default. */
+  /** In CSS pixels. Defaults to the laptop size. */
   readonly viewport?: { readonly width: number; readonly height: number };
-  /** What the browser asks for in `Accept-Language`. */
+  /** The locale sent in `Accept-Language`. */
   readonly locale?: string;
   readonly reducedMotion?: boolean;
-  /** Emulates forced colours, as Windows high contrast does. */
+  /** Emulates forced colors, as in Windows high contrast mode. */
   readonly forcedColors?: boolean;
   readonly colorScheme?: 'dark' | 'light';
-  /** Lets the browser keep the game for a visit without a network. Its requests would be in nobody's sight. */
+  /**
+   * Allows the service worker to cache the game for offline use. Off by default because tests cannot observe
+   * its requests.
+   */
   readonly keepsGame?: boolean;
 }
 
-/** The three sizes at which every screen has to work. */
+/** The viewport sizes that every screen must support. */
 export const VIEWPORTS = {
   laptop: { width: 1440, height: 900 },
   small: { width: 1024, height: 768 },
   phone: { width: 390, height: 844 },
 } as const;
 
-/** With these WebGL works without a GPU. */
+/** Includes the flags that enable WebGL without a GPU. */
 const CHROMIUM_FLAGS: readonly string[] = [
   '--disable-dev-shm-usage',
   '--use-gl=angle',
@@ -38,32 +41,35 @@ const CHROMIUM_FLAGS: readonly string[] = [
 const PATIENCE_MS = 120_000;
 const problemsOfPage = new WeakMap<Page, string[]>();
 
-/** Has pages put together by the processor: without a GPU that costs half of what simulating one does. WebGL stays. */
+/** Compositing on the CPU costs half as much as emulating a GPU. WebGL remains available. */
 const DRAWN_BY_PROCESSOR = '--disable-gpu-compositing';
 
-/** Starts a Chromium in which WebGL works without a GPU, for whatever does not look at the canvas frame by frame. The caller closes it. */
+/** Launches Chromium for tests that do not inspect individual canvas frames. The caller must close it. */
 export async function launch(...flags: readonly string[]): Promise<Browser> {
   return launchAsPlayed(DRAWN_BY_PROCESSOR, ...flags);
 }
 
-/** Starts a Chromium that puts pages together as a player's does: for pictures of the canvas, and to measure. */
+/**
+ * Launches Chromium with GPU compositing, as players have it. Use this for canvas screenshots and
+ * measurements.
+ */
 export async function launchAsPlayed(...flags: readonly string[]): Promise<Browser> {
   return chromium.launch({
     executablePath: findChromium(),
     headless: true,
     args: [...CHROMIUM_FLAGS, ...flags],
-    // Chromium does not start in its sandbox as root.
+    // Chromium's sandbox does not work as root.
     chromiumSandbox: process.getuid?.() !== 0,
   });
 }
 
 let kept: Promise<Browser> | undefined;
 
-/** The browser of this worker, which all its files of tests use one after the other. It ends with the worker. */
+/** Returns the browser that this worker's test files share. It exits with the worker. */
 export async function workerBrowser(): Promise<Browser> {
   const there = await kept;
   if (there?.isConnected() === true) {
-    // What a test that failed left open would go on working.
+    // Pages left open by a failed test would keep running.
     await Promise.all(there.contexts().map((context) => context.close()));
     return there;
   }
@@ -71,7 +77,7 @@ export async function workerBrowser(): Promise<Browser> {
   return kept;
 }
 
-/** Opens a page in a context of its own: no storage shared with any other page. Closing its context closes it. */
+/** Opens a page in a new context with isolated storage. Close the context to close the page. */
 export async function newPage(browser: Browser, setup: PlayerSetup = {}): Promise<Page> {
   const context = await browser.newContext({
     viewport: setup.viewport ?? VIEWPORTS.laptop,
@@ -83,7 +89,7 @@ export async function newPage(browser: Browser, setup: PlayerSetup = {}): Promis
     acceptDownloads: true,
     serviceWorkers: setup.keepsGame === true ? 'allow' : 'block',
   });
-  // Generous, since a machine that also compiles can take a minute to draw with software.
+  // Software rendering can take a minute on a machine that is also compiling.
   context.setDefaultTimeout(PATIENCE_MS);
   context.setDefaultNavigationTimeout(PATIENCE_MS);
   const page = await context.newPage();
@@ -94,14 +100,16 @@ export async function newPage(browser: Browser, setup: PlayerSetup = {}): Promis
     if (message.type() === 'error') problems.push(`console: ${message.text()}`);
   });
   page.on('requestfailed', (request) => {
-    // A request the page itself gave up, such as a sound when leaving, is no problem.
+    // Ignore requests that the page canceled, such as a sound download during navigation.
     if (request.failure()?.errorText === 'net::ERR_ABORTED') return;
     problems.push(`request failed: ${request.url()}`);
   });
   return page;
 }
 
-/** Uncaught errors, console errors and failed requests of a page from `newPage` so far, in order. */
+/**
+ * Returns the uncaught errors, console errors and failed requests of a page created by `newPage`, in order.
+ */
 export function pageProblems(page: Page): readonly string[] {
   return problemsOfPage.get(page) ?? [];
 }

@@ -11,7 +11,7 @@ import { hours, minutes } from '#kernel';
 import { Run } from './run.ts';
 import { twoNodeRoom } from './worlds.ts';
 
-/** Makes the account under which the Cluster service is to run. */
+/** The command that creates the Cluster service account. */
 export const createServiceAccount = {
   type: 'createUser',
   name: 'clussvc',
@@ -47,7 +47,7 @@ const cable = (
 
 const plain = { description: '', separateMonitor: false, possibleOwners: [] };
 
-/** Cables of the two-node room, every device on two feeds. */
+/** The commands that cable the two-node room, with two power feeds for each node and the array. */
 export const wiring: readonly Command[] = [
   ...['NODE1', 'NODE2', 'ARRAY1'].flatMap((device, index) => [
     cable('power', `${device}/psu1`, `PDU-A/out${index + 3}`),
@@ -60,7 +60,7 @@ export const wiring: readonly Command[] = [
   cable('fc', 'NODE2/hba1', 'ARRAY1/b0'),
 ];
 
-/** Presses the power button of everything that is off. */
+/** Turns on the array and both nodes if they are off. */
 export function switchOn(run: Run): void {
   for (const device of ['ARRAY1', 'NODE1', 'NODE2'] as const) {
     if (!isDeviceOn(run.world, `dev:${device}`)) run.do({ type: 'pressPowerButton', device });
@@ -68,7 +68,7 @@ export function switchOn(run: Run): void {
   run.wait(minutes(3));
 }
 
-/** Addresses, disks and the service account. */
+/** Configures IP addresses, formats the shared disks and creates the service account. */
 export function prepareWindows(run: Run): void {
   run.do(connection('NODE1', 'nic1', 'Public', '10.1.0.11'));
   run.do(connection('NODE2', 'nic1', 'Public', '10.1.0.12'));
@@ -85,7 +85,7 @@ export function prepareWindows(run: Run): void {
   run.do(createServiceAccount);
 }
 
-/** The cluster of two nodes. */
+/** Creates the cluster on NODE1 and adds NODE2. */
 export function buildCluster(run: Run): void {
   run.do({
     type: 'createCluster',
@@ -107,7 +107,7 @@ const online = (resource: string) => (world: World) => {
   return row !== undefined && resourceState(world, row.id) === 'Online';
 };
 
-/** The MSDTC resource in the Cluster Group, still offline. */
+/** Creates the MSDTC resource in the Cluster Group and leaves it offline. */
 export function createMsdtc(run: Run): void {
   run.do({
     type: 'createResource',
@@ -120,7 +120,7 @@ export function createMsdtc(run: Run): void {
   });
 }
 
-/** MSDTC and Exchange on both nodes. */
+/** Brings MSDTC online and installs Exchange on both nodes. */
 export function installExchange(run: Run): void {
   createMsdtc(run);
   run.do({ type: 'onlineResource', resource: 'MSDTC' });
@@ -136,7 +136,7 @@ export function installExchange(run: Run): void {
   }
 }
 
-/** The EVS by New Group and four New Resources (E-25 to E-31). */
+/** Creates EVS1 from a new group and four resources (E-25 to E-31). */
 export function buildEvs(run: Run): void {
   run.do({ type: 'createGroup', group: 'EVS1', description: 'Mail', preferredOwners: [] });
   run.do({ type: 'changeResourceGroup', resource: 'Disk S:', group: 'EVS1' });
@@ -178,7 +178,7 @@ export function buildEvs(run: Run): void {
   run.wait(minutes(1));
 }
 
-/** A room with the cluster built and the users connected. */
+/** Builds the Exchange cluster from `setup` and waits for users to connect. */
 export function builtRoom(setup: WorldSetup, seed = 1): Run {
   const run = new Run({ ...setup, deadlineMs: hours(1_000) }, seed);
   for (const command of wiring) run.try(command);
@@ -192,7 +192,7 @@ export function builtRoom(setup: WorldSetup, seed = 1): Run {
 
 const builtWorlds = new Map<number, World>();
 
-/** A run that goes on from the two-node room with the cluster built: both nodes up, EVS1 on NODE1 with 500 users. Built once a file and seed. */
+/** Starts a run with both nodes up and EVS1 serving 500 users on NODE1. The world is cached by seed. */
 export function builtRun(seed = 1): Run {
   const known = builtWorlds.get(seed) ?? builtRoom(twoNodeRoom(), seed).world;
   builtWorlds.set(seed, known);

@@ -1,7 +1,7 @@
 import { writeSync } from 'node:fs';
 import type { Reporter, SerializedError, TestModule } from 'vitest/node';
 
-/** What one run came to; a file that does not load and an error outside of any test each count as one failure. */
+/** Totals for a test run. A file that fails to load or an error outside a test counts as one failure. */
 export interface RunCounts {
   readonly passed: number;
   readonly failed: number;
@@ -9,9 +9,8 @@ export interface RunCounts {
 }
 
 /**
- * Prints `N passed, N failed` as the very last line of a run. It does so when the process ends and not when the tests
- * end, since closing servers and other reporters may print in between, and since a run that dies in its setup
- * has to end in that line as well.
+ * Prints `N passed, N failed` as the last line of a test run. It waits for process exit because servers and
+ * other reporters may print after the tests finish, and because the line must also appear when setup fails.
  */
 export class ClosingLineReporter implements Reporter {
   #counts: RunCounts | undefined;
@@ -28,13 +27,13 @@ export class ClosingLineReporter implements Reporter {
   }
 }
 
-/** The line for `counts`; skipped tests are named only when there are any. */
+/** Formats the summary line. The skipped count is omitted if it is zero. */
 export function closingLine(counts: RunCounts): string {
   const skipped = counts.skipped > 0 ? `, ${counts.skipped} skipped` : '';
   return `${counts.passed} passed, ${counts.failed} failed${skipped}`;
 }
 
-/** A run that ended in an error without a failed test has failed all the same. */
+/** Counts one failure if the run ended abnormally without a failed test. */
 export function withExitCode(counts: RunCounts | undefined, exitCode: number): RunCounts {
   const known = counts ?? { passed: 0, failed: 0, skipped: 0 };
   const unnoticed = known.failed === 0 && (exitCode !== 0 || counts === undefined);
@@ -48,7 +47,7 @@ function countRun(modules: readonly TestModule[], unhandledErrors: number): RunC
     for (const suite of module.children.allSuites()) counts.failed += suite.errors().length;
     for (const test of module.children.allTests()) {
       const { state } = test.result();
-      // A test still pending when the run ends was never run to its end, which is no pass.
+      // A test that is still pending never finished, so it counts as failed.
       if (state === 'passed') counts.passed += 1;
       else if (state === 'skipped') counts.skipped += 1;
       else counts.failed += 1;

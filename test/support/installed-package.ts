@@ -3,26 +3,26 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
-/** What a program printed, and how it ended. */
+/** A process's exit code and combined output. */
 export interface Ended {
   readonly code: number;
   readonly text: string;
 }
 
-/** The package in a folder with nothing else, as somebody has it who never saw the sources. */
+/** An installation of the package in an empty folder, separate from the source tree. */
 export class InstalledPackage {
   readonly folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
   readonly #started: ChildProcess[] = [];
   readonly #opened = join(this.folder, 'opened');
 
-  /** Installs it from a file or an address. */
+  /** Installs the package from a file or URL. */
   async install(from: string): Promise<Ended> {
     writeFileSync(join(this.folder, 'package.json'), '{}');
-    this.#bringBrowser();
+    this.#installBrowserStub();
     return this.run('npm', 'install', '--no-audit', '--no-fund', from);
   }
 
-  /** Runs a program to its end. */
+  /** Runs a program and waits for it to exit. */
   run(program: string, ...words: readonly string[]): Promise<Ended> {
     return new Promise((done) => {
       execFile(program, words, this.#options(), (error, stdout, stderr) =>
@@ -31,7 +31,7 @@ export class InstalledPackage {
     });
   }
 
-  /** Starts `npx cluster-room` and gives the address that it prints. */
+  /** Starts the installed `cluster-room` command and returns the URL that it prints. */
   serve(...words: readonly string[]): Promise<string> {
     const program = spawn('node', [join('node_modules', '.bin', 'cluster-room'), ...words], this.#options());
     this.#started.push(program);
@@ -42,23 +42,23 @@ export class InstalledPackage {
         const [address] = /http:\S+/.exec(text) ?? [];
         if (address !== undefined) done(address);
       });
-      program.once('exit', () => failed(new Error(`It ended: ${text}`)));
+      program.once('exit', () => failed(new Error(`The server exited: ${text}`)));
     });
   }
 
-  /** The address that the browser was last told to open. */
+  /** Returns the last URL passed to the browser stub. */
   opened(): string {
     return readFileSync(this.#opened, 'utf8').trim();
   }
 
-  /** Ends what was started and takes everything away. */
+  /** Stops the started processes and deletes the folder. */
   remove(): void {
     for (const program of this.#started) program.kill();
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  /** Stands for the browser of the system: writes down what it is to open. */
-  #bringBrowser(): void {
+  /** Replaces the system's browser launcher with a stub that records the URL. */
+  #installBrowserStub(): void {
     mkdirSync(join(this.folder, 'bin'));
     for (const name of ['xdg-open', 'open']) {
       const path = join(this.folder, 'bin', name);
@@ -68,7 +68,7 @@ export class InstalledPackage {
   }
 
   #options() {
-    // What npm says to the scripts of this project is not for the installed package.
+    // This project's npm environment variables must not affect the installed package.
     const env = Object.fromEntries(
       Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$|^NODE_ENV$/.test(name)),
     );

@@ -1,9 +1,9 @@
 /**
- * The functions that run inside the page; they may use one another and nothing else from outside. A control counts as
- * visible only where no scrolling ancestor cuts it off.
+ * Selectors and thresholds for the probe. The functions in this file run inside the page, so they cannot use
+ * imports. A control counts as visible only where no scrolling ancestor clips it.
  */
 
-const WHERE = {
+const CONFIG = {
   controls: [
     'button, a[href], input:not([type=hidden]), select, textarea, label:has(input), summary',
     '[role=button], [role=tab], [role=menuitem], [role=menuitemcheckbox], [role=menuitemradio]',
@@ -11,14 +11,14 @@ const WHERE = {
   ].join(', '),
   texts:
     'button, label, legend, th, td, h1, h2, h3, h4, p, li, dt, dd, a[href], [role=tab], [role=menuitem], [role=option]',
-  /** Controls in different windows may lie on each other, as windows do. */
+  /** Controls in different windows are allowed to overlap. */
   windows: 'dialog, [role=dialog], [role=alertdialog], [role=menu], [role=listbox], [data-window]',
   scrollers: '[data-scroll-x], [role=tablist], table, [role=grid], [role=treegrid]',
   targetPx: 24,
   roundingPx: 1.5,
 };
 
-/** Plain numbers, since reading a `DOMRect` costs a call into the browser each time. */
+/** Holds plain numbers because each `DOMRect` property access calls into the browser. */
 interface Rect {
   readonly left: number;
   readonly top: number;
@@ -28,28 +28,28 @@ interface Rect {
   readonly height: number;
 }
 
-/** What is asked of an element again and again, by all that lies in it. */
+/** An element's geometry and styles, cached because they are read for every descendant. */
 interface Box extends Rect {
   readonly overflowX: string;
   readonly overflowY: string;
   readonly clipPath: string;
   readonly position: string;
-  readonly isShortened: boolean;
+  readonly hasEllipsis: boolean;
 }
 
 interface SeenControl {
   readonly element: Element;
-  /** The part of it that is to be seen. */
+  /** The visible part of the control. */
   readonly rect: Rect;
 }
 
 interface SeenText {
   readonly element: Element;
-  /** One line of it. */
+  /** The bounds of one line of text. */
   readonly rect: Rect;
 }
 
-/** The boxes of this run of the probe, during which nothing on the page changes. */
+/** Valid for one run of the probe, during which the page cannot change. */
 const boxes = new Map<Element, Box>();
 
 function plain({ left, top, right, bottom, width, height }: Rect): Rect {
@@ -60,9 +60,9 @@ function boxOf(element: Element): Box {
   const known = boxes.get(element);
   if (known !== undefined) return known;
   const { overflowX, overflowY, clipPath, position, textOverflow } = getComputedStyle(element);
-  const isShortened = textOverflow === 'ellipsis';
+  const hasEllipsis = textOverflow === 'ellipsis';
   const rect = plain(element.getBoundingClientRect());
-  const box = { ...rect, overflowX, overflowY, clipPath, position, isShortened };
+  const box = { ...rect, overflowX, overflowY, clipPath, position, hasEllipsis };
   boxes.set(element, box);
   return box;
 }
@@ -73,12 +73,15 @@ function nameOf(element: Element): string {
   return `${element.tagName.toLowerCase()}${role === null ? '' : `[role=${role}]`} "${text.slice(0, 50)}"`;
 }
 
-/** What can be seen and used: the modal dialog alone while there is one. */
+/** Returns the last modal dialog if one is open, otherwise the document root. */
 function shownRoot(): Element {
   return [...document.querySelectorAll('dialog:modal')].at(-1) ?? document.documentElement;
 }
 
-/** The part of an element, or of a line of text in it, that no box around it cuts off. */
+/**
+ * Returns the unclipped part of an element or of one of its text lines. Returns undefined if nothing is
+ * visible.
+ */
 function visibleRect(element: Element, line?: Rect): Rect | undefined {
   if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) return undefined;
   let { left, top, right, bottom } = line ?? boxOf(element);
@@ -91,7 +94,7 @@ function visibleRect(element: Element, line?: Rect): Rect | undefined {
     right = Math.min(right, clip.right);
     bottom = Math.min(bottom, clip.bottom);
   }
-  // One pixel or less is how controls are kept for screen readers only.
+  // Elements of one pixel or less are intended only for screen readers.
   return right - left > 1 && bottom - top > 1
     ? { left, top, right, bottom, width: right - left, height: bottom - top }
     : undefined;
@@ -105,8 +108,8 @@ function sidewaysScroll(): readonly string[] {
 }
 
 /**
- * By how many pixels boxes around an element hide a part of it that nobody can scroll to. `mayShorten` lets text end in
- * an ellipsis.
+ * Returns how many pixels of an element are clipped and cannot be reached by scrolling. `allowEllipsis`
+ * ignores text that is truncated with an ellipsis.
  */
 function hiddenBy(element: Element, own: Rect, mayShorten: boolean): number {
   let { left, top, right, bottom } = own;
@@ -117,10 +120,10 @@ function hiddenBy(element: Element, own: Rect, mayShorten: boolean): number {
     up = up.parentElement
   ) {
     const box = boxOf(up);
-    // Kept for screen readers only, or cut to a shape on purpose.
+    // The element is intended only for screen readers, or is deliberately clipped to a shape.
     if (box.clipPath !== 'none') return 0;
-    const isShortened = mayShorten && box.isShortened;
-    if (hides(box.overflowX) && !isShortened) hidden = Math.max(hidden, box.left - left, right - box.right);
+    const hasEllipsis = mayShorten && box.hasEllipsis;
+    if (hides(box.overflowX) && !hasEllipsis) hidden = Math.max(hidden, box.left - left, right - box.right);
     if (hides(box.overflowY)) hidden = Math.max(hidden, box.top - top, bottom - box.bottom);
     if (box.overflowX !== 'visible') [left, right] = [Math.max(left, box.left), Math.min(right, box.right)];
     if (box.overflowY !== 'visible') [top, bottom] = [Math.max(top, box.top), Math.min(bottom, box.bottom)];
@@ -134,7 +137,7 @@ function hides(overflow: string): boolean {
 }
 
 function seenControls(): readonly SeenControl[] {
-  return [...shownRoot().querySelectorAll(WHERE.controls)].flatMap((element) => {
+  return [...shownRoot().querySelectorAll(CONFIG.controls)].flatMap((element) => {
     const rect = visibleRect(element);
     if (rect === undefined || element.closest('[aria-hidden=true], [inert]') !== null) return [];
     return [{ element, rect }];
@@ -144,25 +147,25 @@ function seenControls(): readonly SeenControl[] {
 function controlProblems({ element, rect }: SeenControl): readonly string[] {
   const own = boxOf(element);
   const found: string[] = [];
-  const beyond = own.left < -WHERE.roundingPx || own.right > innerWidth + WHERE.roundingPx;
-  if (beyond && element.parentElement?.closest(WHERE.scrollers) == null) {
-    found.push(`beyond the edge: ${nameOf(element)}`);
+  const beyond = own.left < -CONFIG.roundingPx || own.right > innerWidth + CONFIG.roundingPx;
+  if (beyond && element.parentElement?.closest(CONFIG.scrollers) == null) {
+    found.push(`outside the viewport: ${nameOf(element)}`);
   }
   const hidden = hiddenBy(element, own, false);
-  if (hidden > 2 * WHERE.roundingPx) found.push(`hidden by ${hidden.toFixed(0)} px: ${nameOf(element)}`);
+  if (hidden > 2 * CONFIG.roundingPx) found.push(`hidden by ${hidden.toFixed(0)} px: ${nameOf(element)}`);
   const inText = element.matches('a[href]') && getComputedStyle(element).display === 'inline';
-  // A native box inside its label is hit through the label.
+  // For an input inside a label, the label is the click target.
   const throughLabel = element.matches('label input');
   const isCut = rect.width < own.width - 1 || rect.height < own.height - 1;
   const hit = hitSize(element);
-  if (!inText && !throughLabel && !isCut && Math.min(hit.width, hit.height) < WHERE.targetPx - 0.5) {
+  if (!inText && !throughLabel && !isCut && Math.min(hit.width, hit.height) < CONFIG.targetPx - 0.5) {
     const size = `${hit.width.toFixed(1)} x ${hit.height.toFixed(1)}`;
-    found.push(`smaller than ${WHERE.targetPx} px: ${nameOf(element)} ${size}`);
+    found.push(`smaller than ${CONFIG.targetPx} px: ${nameOf(element)} ${size}`);
   }
   return found;
 }
 
-/** The size of what a finger hits: a control may be widened by a layer of its own. */
+/** Returns the size of the touch target, which an `::after` pseudo-element can enlarge. */
 function hitSize(element: Element): { width: number; height: number } {
   const { width, height } = element.getBoundingClientRect();
   const layer = getComputedStyle(element, '::after');
@@ -173,7 +176,7 @@ function hitSize(element: Element): { width: number; height: number } {
   };
 }
 
-/** Each line of text that can be seen. */
+/** Returns every visible line of text. */
 function seenTexts(): readonly SeenText[] {
   const walker = document.createTreeWalker(shownRoot(), NodeFilter.SHOW_TEXT);
   const found: SeenText[] = [];
@@ -198,24 +201,25 @@ function seenTexts(): readonly SeenText[] {
 function textProblems({ element, rect }: SeenText): readonly string[] {
   const found: string[] = [];
   const hidden = hiddenBy(element, rect, true);
-  // A pixel or two of an empty descender is no loss.
-  if (hidden > 3 * WHERE.roundingPx) found.push(`text hidden by ${hidden.toFixed(0)} px: ${nameOf(element)}`);
+  // Tolerate a few clipped pixels of empty descender space.
+  if (hidden > 3 * CONFIG.roundingPx)
+    found.push(`text hidden by ${hidden.toFixed(0)} px: ${nameOf(element)}`);
   const holder = holderOf(element);
   if (holder === undefined) return found;
   const box = boxOf(holder);
   const beyond = Math.max(box.left - rect.left, rect.right - box.right);
-  if (beyond > WHERE.roundingPx && !mayScrollOrShorten(element, holder)) {
+  if (beyond > CONFIG.roundingPx && !mayScrollOrShorten(element, holder)) {
     found.push(`cut off in width: ${nameOf(holder)} by ${beyond.toFixed(0)} px`);
   }
   return found;
 }
 
-/** The box that a text belongs into. */
+/** Returns the nearest non-inline element that must contain the text. */
 function holderOf(element: Element): Element | undefined {
   for (
-    let up: Element | null = element.closest(WHERE.texts);
+    let up: Element | null = element.closest(CONFIG.texts);
     up !== null;
-    up = up.parentElement?.closest(WHERE.texts) ?? null
+    up = up.parentElement?.closest(CONFIG.texts) ?? null
   ) {
     if (!['inline', 'contents'].includes(getComputedStyle(up).display)) return up;
   }
@@ -232,7 +236,7 @@ function mayScrollOrShorten(element: Element, holder: Element): boolean {
   return false;
 }
 
-/** Texts that run into each other. What lies on an opaque layer of its own covers the others on purpose. */
+/** Reports overlapping text. Text on a separate opaque layer is allowed to cover other text. */
 function textOverlaps(texts: readonly SeenText[]): readonly string[] {
   const found = new Set<string>();
   for (const [index, first] of texts.entries()) {
@@ -243,9 +247,9 @@ function textOverlaps(texts: readonly SeenText[]): readonly string[] {
       const height =
         Math.min(first.rect.bottom, second.rect.bottom) - Math.max(first.rect.top, second.rect.top);
       const enough = 0.4 * Math.min(first.rect.height, second.rect.height);
-      if (width <= 2 * WHERE.roundingPx || height <= enough) continue;
+      if (width <= 2 * CONFIG.roundingPx || height <= enough) continue;
       if (visibleOverlap(first, second)) {
-        found.add(`texts run into each other: ${nameOf(first.element)} and ${nameOf(second.element)}`);
+        found.add(`overlapping text: ${nameOf(first.element)} and ${nameOf(second.element)}`);
       }
     }
   }
@@ -256,16 +260,16 @@ function visibleOverlap(first: SeenText, second: SeenText): boolean {
   const one = visibleRect(first.element, first.rect);
   const other = visibleRect(second.element, second.rect);
   if (one === undefined || other === undefined) return false;
-  if (Math.min(one.right, other.right) - Math.max(one.left, other.left) <= WHERE.roundingPx) return false;
-  if (Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) <= WHERE.roundingPx) return false;
+  if (Math.min(one.right, other.right) - Math.max(one.left, other.left) <= CONFIG.roundingPx) return false;
+  if (Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) <= CONFIG.roundingPx) return false;
   return !isOnLayer(first.element, second.element) && !isOnLayer(second.element, first.element);
 }
 
-/** Whether an element lies on an opaque layer that the other one is not part of. */
+/** Whether `element` is on an opaque layer that does not contain `other`. */
 function isOnLayer(element: Element, other: Element): boolean {
   for (let up: Element | null = element; up !== null && !up.contains(other); up = up.parentElement) {
     const style = getComputedStyle(up);
-    const isLayer = style.position !== 'static' || up.matches(WHERE.windows);
+    const isLayer = style.position !== 'static' || up.matches(CONFIG.windows);
     const isClear = style.backgroundColor === 'rgba(0, 0, 0, 0)' && style.backgroundImage === 'none';
     if (isLayer && !isClear) return true;
   }
@@ -283,16 +287,16 @@ function overlaps(controls: readonly SeenControl[]): readonly string[] {
 
 function overlap(first: SeenControl, second: SeenControl): boolean {
   if (first.element.contains(second.element) || second.element.contains(first.element)) return false;
-  if (first.element.closest(WHERE.windows) !== second.element.closest(WHERE.windows)) return false;
-  // The tab in front lies on the rim of its neighbours.
+  if (first.element.closest(CONFIG.windows) !== second.element.closest(CONFIG.windows)) return false;
+  // The selected tab overlaps the borders of adjacent tabs.
   const rimPx =
-    first.element.matches('[role=tab]') && second.element.matches('[role=tab]') ? 6 : WHERE.roundingPx;
+    first.element.matches('[role=tab]') && second.element.matches('[role=tab]') ? 6 : CONFIG.roundingPx;
   const width = Math.min(first.rect.right, second.rect.right) - Math.max(first.rect.left, second.rect.left);
   const height = Math.min(first.rect.bottom, second.rect.bottom) - Math.max(first.rect.top, second.rect.top);
-  return width > rimPx && height > WHERE.roundingPx;
+  return width > rimPx && height > CONFIG.roundingPx;
 }
 
-function layoutProblemsOfPage(): readonly string[] {
+function findLayoutProblems(): readonly string[] {
   const controls = seenControls();
   const texts = seenTexts();
   return [
@@ -325,16 +329,16 @@ const FUNCTIONS = [
   isOnLayer,
   overlaps,
   overlap,
-  layoutProblemsOfPage,
+  findLayoutProblems,
 ];
 
 /**
- * An expression for the page that gives the list of problems. Text and not a function, since a function would arrive
- * there without those it calls.
+ * An expression that evaluates to the page's layout problems. It is a string because a serialized function
+ * would not include the functions that it calls.
  */
 export const LAYOUT_PROBE = `(() => {
-  const WHERE = ${JSON.stringify(WHERE)};
+  const CONFIG = ${JSON.stringify(CONFIG)};
   const boxes = new Map();
   ${FUNCTIONS.map(String).join('\n')}
-  return layoutProblemsOfPage();
+  return findLayoutProblems();
 })()`;

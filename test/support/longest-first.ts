@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The files that take longest, the longest first. */
+/** The slowest test files, in descending order of duration. */
 const LONGEST = [
   'test/levels/prove-levels.slow.test.ts',
   'test/properties/harmless-extras.slow.test.ts',
@@ -40,11 +40,15 @@ const LONGEST = [
   'test/levels/solutions.test.ts',
 ];
 
-/** Begins with the files that take longest: one that is begun last has one processor at work and the others idle. */
+/**
+ * Runs the slowest files first. A slow file that started last would keep one core busy while the others were
+ * idle.
+ */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const gone = LONGEST.filter((file) => !existsSync(file));
-    if (gone.length > 0) throw new Error(`test/support/longest-first.ts names ${gone.join(', ')}`);
+    if (gone.length > 0)
+      throw new Error(`test/support/longest-first.ts lists missing files: ${gone.join(', ')}`);
     const sorted = await super.sort(files);
     const rank = ({ moduleId }: TestSpecification) => {
       const place = LONGEST.findIndex((file) => moduleId.includes(file));

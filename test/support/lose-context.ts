@@ -1,4 +1,4 @@
-/** Script for a page: takes the WebGL context of its last canvas away and gives it back. */
+/** A page script that forces the last canvas to lose its WebGL context and then restores it. */
 export const LOSE_AND_RESTORE = `new Promise((resolve) => {
   const canvas = [...document.querySelectorAll('canvas')].at(-1);
   const lose = canvas.getContext('webgl').getExtension('WEBGL_lose_context');

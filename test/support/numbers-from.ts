@@ -1,4 +1,4 @@
-/** Whole numbers from a seed, for random choices that can be repeated. */
+/** Returns a seeded generator of integers from 0 up to, but not including, `below`. */
 export function numbersFrom(seed: number): (below: number) => number {
   let state = seed >>> 0;
   return (below) => {

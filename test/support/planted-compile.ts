@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import ts from 'typescript';
 
-/** A change of one file of the product that exists only for the compiler. */
+/** An in-memory edit to a source file that only the compiler sees. */
 export interface PlantedChange {
   readonly path: string;
   readonly find: string;
@@ -9,8 +9,8 @@ export interface PlantedChange {
 }
 
 /**
- * What the compiler says of a file of the product after a planted change. It follows imports only into `follow` (starts
- * of paths): the rest of the product has no say in the matter and would take 15 seconds to read.
+ * Returns the type errors in a source file after applying `patch`. Only imports under the path prefixes in
+ * `follow` are resolved, because the remaining files are irrelevant and take 15 seconds to load.
  */
 export function complaintsAbout(
   path: string,
@@ -24,7 +24,7 @@ export function complaintsAbout(
   host.readFile = (name) => {
     const text = readFile(name);
     if (text === undefined || plant === undefined || !name.endsWith(plant.path)) return text;
-    if (!text.includes(plant.find)) throw new Error(`${plant.path} has no "${plant.find}"`);
+    if (!text.includes(plant.find)) throw new Error(`${plant.path} does not contain "${plant.find}"`);
     return text.replace(plant.find, plant.replace);
   };
   const isFollowed = (name: string) => follow.some((start) => resolve(name).startsWith(resolve(start)));

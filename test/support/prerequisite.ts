@@ -1,6 +1,6 @@
 /** An external program that some tests need. */
 export interface Prerequisite {
-  /** Says that the program is missing and how to get it. */
+  /** The message that explains how to install the missing program. */
   readonly remedy: string;
   isInstalled(): boolean;
 }

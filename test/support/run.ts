@@ -11,7 +11,7 @@ import {
 } from '#domain';
 import { type Envelope, ms } from '#kernel';
 
-/** Drives the bare engine: commands and time, every instant checked against the invariants. */
+/** Drives the engine without a session, checking the invariants after every command and event time. */
 export class Run {
   world: World;
   readonly log: Envelope<Command>[] = [];
@@ -21,7 +21,7 @@ export class Run {
     this.check();
   }
 
-  /** Carries out a command now and gives its verdict. */
+  /** Executes a command at the current time and returns its verdict. */
   try(command: Command): Verdict {
     const envelope: Envelope<Command> = {
       seq: this.log.length + 1,
@@ -36,16 +36,16 @@ export class Run {
     return verdict;
   }
 
-  /** Carries out a command that must be allowed. */
+  /** Executes a command and throws if it is rejected. */
   do(command: Command): void {
     const verdict = this.try(command);
     if (!verdict.ok)
       throw new Error(
-        `${JSON.stringify(command)} refused: ${verdict.reason} ${JSON.stringify(verdict.params)}`,
+        `${JSON.stringify(command)} was rejected: ${verdict.reason} ${JSON.stringify(verdict.params)}`,
       );
   }
 
-  /** Lets time pass event by event, so that every instant is checked. */
+  /** Advances time event by event so that each intermediate state is checked. */
   wait(milliseconds: number): void {
     const until = ms(this.world.now + milliseconds);
     for (let at = nextEventAt(this.world); at !== null && at <= until; at = nextEventAt(this.world)) {
@@ -55,7 +55,7 @@ export class Run {
     this.world = drainUntil(this.world, until);
   }
 
-  /** Lets time pass until the condition holds; the time that took, in ms. */
+  /** Advances time until the condition is true and returns the elapsed time in ms. */
   waitUntil(condition: (world: World) => boolean, limitMs: number): number {
     const from = this.world.now;
     while (!condition(this.world)) {

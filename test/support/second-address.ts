@@ -1,10 +1,10 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** The built game once more, at an address of its own. */
+/** A proxy that serves the built game from a separate origin. */
 export interface SecondAddress {
   readonly port: number;
-  /** Puts a new build there: the same game, whose files have other names. Those of the old one are gone. */
+  /** Simulates a deployment by renaming the hashed assets. The old names then return 404. */
   deploy(): void;
   close(): Promise<void>;
 }
@@ -12,7 +12,7 @@ export interface SecondAddress {
 const HASHED = /-[\w-]{8}\.(?:js|css)\b/;
 const isText = (type: string) => /javascript|css|html/.test(type);
 
-/** Serves what the tests' own server has, on a free loopback port. */
+/** Proxies the test server on a free loopback port. */
 export async function secondAddress(baseUrl: string): Promise<SecondAddress> {
   let isNext = false;
   const answer = async (request: IncomingMessage, response: ServerResponse) => {

@@ -5,15 +5,15 @@ import { findChromium, hasBrowser } from './find-chromium.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Address of the built app, with a trailing slash. */
+    /** The URL of the built app, with a trailing slash. */
     readonly baseUrl: string;
   }
 }
 
 /**
- * Vitest's set-up of the browser tests: builds the app as a player gets it and serves it on a free loopback port.
- * `CLUSTER_ROOM_BASE_URL` replaces both with a server that already runs, for work on one test. Without a browser, the
- * smoke test is skipped and any other browser project fails here, before the first test.
+ * Vitest global setup for the browser tests. Creates a production build and serves it on a free loopback
+ * port. Set `CLUSTER_ROOM_BASE_URL` to use a running server instead. If no browser is installed, the smoke
+ * test is skipped and other browser projects fail here, before their first test.
  */
 export default async function serveBuiltApp(project: TestProject): Promise<() => Promise<void>> {
   if (project.name === 'smoke' && !hasBrowser()) return async () => {};
@@ -30,10 +30,10 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
   return () => server.close();
 }
 
-/** One build serves all projects of browser tests, each of which loads this module anew. */
+/** Each browser test project reloads this module, so the shared build is cached globally. */
 const built = globalThis as { clusterRoom?: Promise<void> };
 
-/** The test runner's own NODE_ENV would put React's development build into the game. */
+/** Overrides the test runner's NODE_ENV, which would select React's development build. */
 async function buildForPlayers(): Promise<void> {
   const before = process.env['NODE_ENV'];
   process.env['NODE_ENV'] = 'production';
@@ -50,14 +50,14 @@ export async function servePreview(): Promise<PreviewServer> {
   return preview({ logLevel: 'warn', preview: { host: '127.0.0.1', port, strictPort: true } });
 }
 
-/** The address of a preview server, with a trailing slash. */
+/** Returns a preview server's URL, with a trailing slash. */
 export function addressOf(server: PreviewServer): string {
   const url = server.resolvedUrls?.local[0];
   if (url === undefined) throw new Error('The preview server has no address');
   return url;
 }
 
-/** A loopback port that nobody uses. */
+/** Finds an unused loopback port. */
 export function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const probe = createServer();

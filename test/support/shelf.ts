@@ -14,7 +14,7 @@ const part = (model: DeviceModelName, left: number | null, disksMb: readonly num
 });
 const card = (name: CardModelName, left: number | null) => ({ card: name, ...cardModels[name], left });
 
-/** Some of everything: two servers with slots, arrays with two disks, a switch, strips without end, cards. */
+/** A parts shelf with servers, storage arrays, switches, cards and unlimited power strips. */
 export const fullShelf: Shelf = {
   units: 30,
   devices: [
@@ -33,7 +33,7 @@ export const fullShelf: Shelf = {
   cards: [card('network', 4), card('scsi', 2), card('scsi-raid', null), card('hba', 2)],
 };
 
-/** The two-node room with a shelf. */
+/** The two-node room with a parts shelf. */
 export function roomWithShelf(): WorldSetup {
   return { ...twoNodeRoom(), shelf: fullShelf };
 }

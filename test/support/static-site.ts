@@ -4,12 +4,12 @@ import sirv from 'sirv';
 
 /** A plain web server on a free loopback port. */
 export interface StaticSite {
-  /** With a trailing slash. */
+  /** Includes a trailing slash. */
   readonly url: string;
   close(): Promise<void>;
 }
 
-/** Serves a folder below a path as any web server would, each answer with these headers. */
+/** Serves a folder under a URL path and adds `headers` to each file response. */
 export async function serveFolder(
   folder: string,
   path: string,

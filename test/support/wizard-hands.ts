@@ -3,7 +3,7 @@ import { queryCommand } from '#domain';
 import { pageRefusal, type WizardSpec } from '../../src/consoles/shared/wizard-machine.ts';
 import type { Run } from './run.ts';
 
-/** A wizard in the hands of somebody who fills in a page and chooses Next. */
+/** Steps through a wizard's model without rendering it. */
 export class WizardHands<Fields, Page extends string> {
   fields: Fields;
   readonly #run: Run;
@@ -15,7 +15,7 @@ export class WizardHands<Fields, Page extends string> {
     this.fields = fields;
   }
 
-  /** Fills in the page, which has to be one of the wizard's, and goes on; the page has to let it. */
+  /** Fills in a page and asserts that it belongs to the wizard and passes validation. */
   next(page: Page, fill: (fields: Fields) => Partial<Fields> = () => ({})): void {
     this.fields = { ...this.fields, ...fill(this.fields) };
     const pages = this.#spec.pagesOf(this.fields);
@@ -25,7 +25,7 @@ export class WizardHands<Fields, Page extends string> {
     expect(pageRefusal(this.#spec, state, pages.at(-1) ?? page, query)).toBeNull();
   }
 
-  /** The last page: sends the wizard's one command. */
+  /** Submits the wizard's command. */
   finish(): void {
     this.#run.do(this.#spec.commandOf(this.fields));
   }

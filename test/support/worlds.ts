@@ -12,7 +12,7 @@ import { hours } from '#kernel';
 import { type DeviceModelName, deviceModels } from '#levels';
 import { exampleDirectory } from '../../src/scenarios/lab-setup.ts';
 
-/** A device of the catalogue as a level would place it. */
+/** Creates the setup for a catalog device in rack A. */
 function device(name: string, model: DeviceModelName, unit: number, switchedOn: boolean): DeviceSetup {
   const { deviceKind, heightUnits, ports, uplink } = deviceModels[model];
   const leadsOut = uplink || deviceKind === 'lanSwitch';
@@ -20,8 +20,8 @@ function device(name: string, model: DeviceModelName, unit: number, switchedOn: 
 }
 
 /**
- * Two bare servers and a bare array beside a switch and a domain controller that already run: no cable of the cluster
- * is plugged in yet. The array has a quorum disk of 1 GB (number 1) and a data disk of 100 GB (number 2).
+ * Two servers and a storage array, all uncabled, plus a running switch and domain controller. The array has a
+ * 1 GB quorum disk (number 1) and a 100 GB data disk (number 2).
  */
 export function twoNodeRoom(): WorldSetup {
   return {
@@ -61,7 +61,9 @@ export function twoNodeRoom(): WorldSetup {
   };
 }
 
-/** The world with one device changed behind the engine's back, for pure selectors. */
+/**
+ * Returns a copy of the world with one device changed, bypassing the engine. Use it to test pure selectors.
+ */
 export function changeDevice(world: World, id: DeviceId, fields: Partial<Device>): World {
   const row = world.entities.device[id];
   if (row === undefined) throw new Error(`There is no ${id}.`);
@@ -69,7 +71,7 @@ export function changeDevice(world: World, id: DeviceId, fields: Partial<Device>
   return { ...world, entities: { ...world.entities, device } };
 }
 
-/** The world with one socket broken behind the engine's back. */
+/** Returns a copy of the world with one port broken, bypassing the engine. */
 export function breakPort(world: World, id: PortId): World {
   const row = world.entities.port[id];
   if (row === undefined) throw new Error(`There is no ${id}.`);

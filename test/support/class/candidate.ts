@@ -2,7 +2,7 @@ import type { Act, HeldNow, HeldResult, HeldSeat, PracticeItem, RoomRun, TimedAc
 import type { CompiledLevel } from '#levels';
 import { Trainer } from './trainer.ts';
 
-/** Who takes an exam without a browser, by the same requests. */
+/** An exam candidate that sends the same API requests as the browser. */
 export class Candidate {
   readonly name: string;
   private readonly line: Trainer;
@@ -14,7 +14,7 @@ export class Candidate {
     this.line = new Trainer(url);
   }
 
-  /** Joins a sitting and starts the exam. */
+  /** Joins an exam session and starts the exam. */
   static async start(url: string, pin: string, name: string): Promise<Candidate> {
     const candidate = new Candidate(url, name);
     await candidate.join(pin);
@@ -46,7 +46,7 @@ export class Candidate {
     return seat;
   }
 
-  /** Does something and sends it; `at`: the exam's time in ms. */
+  /** Records actions and sends them to the server. `at` is the elapsed exam time in ms. */
   act(at: number, ...acts: readonly Act[]): Promise<HeldNow> {
     const from = this.sent.length;
     this.sent.push(...acts.map((act) => ({ at, act })));
@@ -57,7 +57,7 @@ export class Candidate {
     return this.line.ask('POST', 'exam/news', { from, acts: this.sent.slice(from), rooms });
   }
 
-  /** Answers every question right, except those of which it is told that they are not known. */
+  /** Answers each question correctly, skipping those for which `shouldAnswer` returns false. */
   answerAll(at: number, known: readonly PracticeItem[], isKnown = (_: string) => true): Promise<HeldNow> {
     const { sitting, items } = this.seat?.paper ?? { sitting: { tasks: [] }, items: [] };
     const acts = items.flatMap((asked): readonly Act[] => {
@@ -82,7 +82,10 @@ export class Candidate {
   }
 }
 
-/** The right answer in the letters of a question as it was asked, found by its words. */
+/**
+ * Returns the correct option letters for a delivered question by matching its option text against the
+ * original.
+ */
 function answerOf(asked: PracticeItem, written: PracticeItem): readonly string[] {
   const { options: sent = {}, partners = {} } = asked.text['en'] ?? {};
   const letterOf = (texts: Readonly<Record<string, string>>, words: string | undefined) =>

@@ -2,21 +2,21 @@ import WebSocket from 'ws';
 import type { Down } from '#classroom';
 import { simVersion } from '#domain';
 
-/** What many desks have met together. */
+/** Statistics shared by all desks in a load test. */
 export interface CrowdTraffic {
-  /** Ms from an order to its arrival, for those that came over a line that stood. */
+  /** The delivery latency of each instructor command received over an open connection, in ms. */
   readonly delays: number[];
-  /** Ms without a line after each cut. */
+  /** The duration of each disconnection, in ms. */
   readonly outages: number[];
-  /** Deeds that had been acknowledged and were not known any more. */
+  /** The number of log entries that the server acknowledged and later lost. */
   lost: number;
 }
 
 const LONGEST_DEED_MS = 300;
 
 /**
- * A desk that simulates nothing: it answers each order with an entry of its log. Two thousand rooms would measure this
- * machine and not the server.
+ * A desk that responds to each instructor command with a log entry but runs no simulation. With 2,000
+ * simulations, the test would measure the client machine instead of the server.
  */
 export class CrowdDesk {
   have = 0;
@@ -30,7 +30,10 @@ export class CrowdDesk {
   private readonly traffic: CrowdTraffic;
   private calls: number;
 
-  /** @param first which server it calls first; each further call goes to the next, as behind a load balancer */
+  /**
+   * @param first The index of the first server to use. Each reconnection uses the next, as with a load
+   * balancer.
+   */
   constructor(token: string, servers: readonly string[], first: number, traffic: CrowdTraffic) {
     this.token = token;
     this.servers = servers;
@@ -82,7 +85,7 @@ export class CrowdDesk {
       this.have = message.upTo;
       const before = this.seq;
       this.seq += message.orders.length;
-      // As long as a browser takes to do what was ordered; all at once they would measure this process.
+      // Simulate browser processing time. Simultaneous replies would make this process the bottleneck.
       setTimeout(() => this.tell(before), Math.random() * LONGEST_DEED_MS);
     }
   }

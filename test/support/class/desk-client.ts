@@ -19,17 +19,17 @@ export interface StoredSeat extends RecordedRun {
   readonly level: CompiledLevel;
 }
 
-/** What has gone by on the line of a desk. */
+/** Statistics for one desk's connection. */
 export interface Traffic {
-  /** Entries that the server had acknowledged and did not know any more. */
+  /** The number of log entries that the server acknowledged and later lost. */
   lost: number;
-  /** Ms from each order to its arrival. */
+  /** The delivery latency of each instructor command, in ms. */
   readonly delays: number[];
-  /** Ms without a line, for each time that it was cut. */
+  /** The duration of each disconnection, in ms. */
   readonly outages: number[];
 }
 
-/** A trainee's desk without a screen: the same desk and the same line as in the browser. */
+/** A headless trainee client that uses the same desk and connection classes as the browser. */
 export class DeskClient {
   readonly seat: Seat;
   readonly desk: Desk;
@@ -76,7 +76,7 @@ export class DeskClient {
     return new DeskClient(url, token, stored.seat, session, memory);
   }
 
-  /** Lets simulated time pass, and does something harmless at its end. */
+  /** Advances simulated time and then issues a harmless command. */
   work(passedMs: number): void {
     const { session, timed } = this.desk;
     timed.advanceTo(ms(session.frame().world.now + passedMs));
@@ -84,7 +84,7 @@ export class DeskClient {
     this.line.tell();
   }
 
-  /** Plays the level's own solution up to an instant, or to its end. */
+  /** Plays the reference solution until `untilMs`, or to the end by default. */
   playSolution(untilMs: number = Number.MAX_SAFE_INTEGER): void {
     const { session, timed } = this.desk;
     const { level, seed } = session;
@@ -103,7 +103,7 @@ export class DeskClient {
     this.line.tell();
   }
 
-  /** Whether the server has acknowledged all. */
+  /** Whether the server has acknowledged every log entry. */
   isAllKept(): boolean {
     return this.acknowledged.seq === fullLog(this.desk.session).length;
   }

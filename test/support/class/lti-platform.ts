@@ -14,17 +14,17 @@ import { Gradebook, type PostedScore, type Product } from '../lms/gradebook.ts';
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
 const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
 
-/** A score as the platform has taken it. */
+/** A score that the platform accepted. */
 export interface TakenScore extends PostedScore {
   readonly link: string;
 }
 
-/** What a test wants otherwise than usual in a launch. */
+/** Overrides for a default LTI launch. */
 export interface LaunchChange {
-  /** Claims in place of the usual ones; those that are undefined are left out. */
+  /** Replaces default claims. Set a claim to undefined to omit it. */
   readonly claims?: Readonly<Record<string, unknown>>;
   readonly state?: string;
-  /** Signs with a key that the platform does not show. */
+  /** Signs the token with a key that is not in the platform's keyset. */
   readonly isForged?: boolean;
   readonly expires?: string;
 }
@@ -37,14 +37,14 @@ const bodyOf = async (request: IncomingMessage): Promise<string> => {
   return text;
 };
 
-/** A learning platform as LTI 1.3 and Assignment and Grade Services 2.0 describe it, on the loopback address. */
+/** A mock LMS on the loopback address that implements LTI 1.3 and Assignment and Grade Services 2.0. */
 export class LtiPlatform {
   readonly url: string;
   readonly scores: TakenScore[] = [];
   readonly clientId = 'cluster-room-1';
-  /** What it answers to scores; 0: it takes them. */
+  /** The HTTP status with which to reject scores, or 0 to process them normally. */
   refuses = 0;
-  /** How often it has refused a score. */
+  /** The number of scores rejected so far. */
   refused = 0;
   readonly gradebook: Gradebook;
   /** Stores scores but answers like a proxy that has timed out. */
@@ -64,7 +64,7 @@ export class LtiPlatform {
   });
   private readonly port: number;
 
-  /** @param tool the address of the class server */
+  /** @param tool The class server's URL. */
   constructor(port: number, tool: string, product: Product = 'moodle') {
     this.gradebook = new Gradebook(product);
     this.tokenPath = product === 'moodle' ? '/mod/lti/token.php' : '/login/oauth2/token';
@@ -73,7 +73,7 @@ export class LtiPlatform {
     this.tool = tool;
   }
 
-  /** What the class server has to know of it. */
+  /** Returns the LTI settings that register this platform with the class server. */
   settings() {
     const { url, clientId } = this;
     return {
@@ -100,7 +100,7 @@ export class LtiPlatform {
     await new Promise((done) => this.server.close(done));
   }
 
-  /** The first step of a launch, as the learner's browser takes it: gives what the tool asks of the platform. */
+  /** Initiates a login as the learner's browser would. Returns the tool's redirect to the platform. */
   async logIn(fields: Readonly<Record<string, string>> = {}): Promise<Response> {
     const query = new URLSearchParams({
       iss: this.url,
@@ -117,7 +117,7 @@ export class LtiPlatform {
     return response;
   }
 
-  /** Signs what the platform says of a learner in answer to a request of the tool. */
+  /** Creates the signed ID token for the tool's authentication request. */
   async sign(
     nonce: string,
     { claims = {}, isForged = false, expires = '5m' }: LaunchChange,
@@ -148,7 +148,7 @@ export class LtiPlatform {
       .sign(privateKey);
   }
 
-  /** The whole way of a learner into the tool; gives its last answer. */
+  /** Performs a complete launch and returns the tool's final response. */
   async launch(change: LaunchChange = {}): Promise<Response> {
     const asked = new URL((await this.logIn()).headers.get('location') ?? '').searchParams;
     const token = await this.sign(asked.get('nonce') ?? '', change);
@@ -213,7 +213,7 @@ export class LtiPlatform {
     return [this.losesResponses ? 504 : 200, {}];
   }
 
-  /** The tool proves who it is with a key from its own address. */
+  /** Verifies the tool's client assertion against its pasted public key or published keyset. */
   private async checkAssertion(form: URLSearchParams): Promise<void> {
     const { pem } = this;
     const keys =
@@ -231,6 +231,6 @@ export class LtiPlatform {
       form.get('grant_type') === 'client_credentials' &&
       form.get('client_assertion_type') === 'urn:ietf:params:oauth:client-assertion-type:jwt-bearer' &&
       form.get('scope') === SCORE_SCOPE;
-    if (!isRight) throw new Error('This is no request for a token');
+    if (!isRight) throw new Error('Invalid access token request');
   }
 }

@@ -21,7 +21,7 @@ export async function joinClass(
   name: string,
 ): Promise<Page> {
   await page.goto(`${url}/#/class`);
-  await page.getByLabel('PIN').fill(pin);
+  await page.getByLabel('PIN', { exact: true }).fill(pin);
   await page.getByLabel('Your name').fill(name);
   await page.keyboard.press('Enter');
   return page;

@@ -24,7 +24,7 @@ export function splitSolution({ entries, endMs }: Solution): readonly [Solution,
   ];
 }
 
-/** Issues the commands as a trainee. In a class, `clock` also delivers the instructor's orders. */
+/** Issues the commands as a trainee. In a class, `clock` also delivers instructor commands. */
 export function play(session: Session, { entries, endMs }: Solution, clock: Timed = session): Session {
   for (const { at, command } of entries) {
     clock.advanceTo(at);

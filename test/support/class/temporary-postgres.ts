@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { isAvailable, type Prerequisite } from '../prerequisite.ts';
 
-/** Where Debian keeps the programs of PostgreSQL; others have them on the path. */
+/** Debian installs the PostgreSQL binaries here. On other systems, they are expected on the PATH. */
 const DEBIAN = '/usr/lib/postgresql';
 
 function programOf(name: string): string {
@@ -37,7 +37,7 @@ function run(name: string, ...args: readonly string[]): void {
   execFileSync(...commandLine(name, args), { stdio: ['ignore', 'ignore', 'inherit'], cwd: tmpdir() });
 }
 
-/** A PostgreSQL of its own for the time of a test, on this machine only. */
+/** A temporary PostgreSQL instance that accepts only local connections. */
 export class TemporaryPostgres {
   readonly address: string;
   private readonly folder = mkdtempSync(join(tmpdir(), 'cluster-room-postgres-'));

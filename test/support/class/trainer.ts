@@ -6,7 +6,7 @@ interface Problem {
   readonly code: string;
 }
 
-/** A trainer without a browser. What the server did not answer he asks again. */
+/** An API client that acts as an instructor. It retries requests after network errors and HTTP 503. */
 export class Trainer {
   private readonly url: string;
   private token = '';
@@ -35,7 +35,7 @@ export class Trainer {
     }
   }
 
-  /** Asks from now on as whoever this token belongs to. */
+  /** Uses this bearer token for subsequent requests. */
   takeToken(token: string): this {
     this.token = token;
     return this;
@@ -80,7 +80,7 @@ export class Trainer {
   }
 }
 
-/** What the server answered when it would not. */
+/** An error response from the class server. The message is the error code. */
 export class Refused extends Error {
   readonly status: number;
   constructor(status: number, code: string) {

@@ -3,18 +3,17 @@ import { DeskClient } from './desk-client.ts';
 import type { ServerProcess } from './server-process.ts';
 import { Trainer } from './trainer.ts';
 
-/** What a class goes through. */
+/** The load and disruptions to apply to a class. */
 export interface TrialPlan {
   readonly desks: number;
   readonly kills: number;
   readonly orders: number;
-  /** Wall-clock ms between two orders. */
+  /** The wall-clock interval between instructor commands, in ms. */
   readonly everyMs: number;
   /** Replaces killing and restarting the class server. */
   readonly disrupt?: () => Promise<void>;
 }
 
-/** What became of it. */
 export interface TrialResult {
   readonly ordersWanted: number;
   readonly ordersInLogs: number;
@@ -26,16 +25,16 @@ export interface TrialResult {
 
 const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
-/** Waits until something holds; fails after a minute. */
+/** Polls until `condition` is true. Throws after one minute. */
 export async function until(holds: () => boolean | Promise<boolean>, what: string): Promise<void> {
   const end = Date.now() + 60_000;
   while (!(await holds())) {
-    if (Date.now() > end) throw new Error(`In vain waited for: ${what}`);
+    if (Date.now() > end) throw new Error(`Timed out waiting for: ${what}`);
     await pause(50);
   }
 }
 
-/** A lesson in which the server is killed again and again while orders go out and desks are at work. */
+/** Runs a class and repeatedly kills the server while the instructor and trainees send commands. */
 export async function runTrial(server: ServerProcess, plan: TrialPlan): Promise<TrialResult> {
   const trainer = new Trainer(server.url);
   await trainer.logOn(server.password);

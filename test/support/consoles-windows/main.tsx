@@ -10,8 +10,9 @@ import '#ui/shell.css';
 import '#ui/console.css';
 
 /**
- * The page is steered by its query: `?lang=de&node=NODE1&steps=23&pace=60`.
- * `steps` is how much of the first level's solution was played before; `pace` is simulated seconds a second, none without it.
+ * The query string configures the page: `?lang=de&node=NODE1&steps=23&pace=60`. `steps` is the number of
+ * level 01 solution steps to play first. `pace` is simulated seconds per real second. Without it, time is
+ * paused.
  */
 const query = new URLSearchParams(location.search);
 
@@ -34,7 +35,7 @@ async function start(): Promise<void> {
   if (pace > 0) setInterval(() => session.advanceTo(ms(session.frame().world.now + 500 * pace)), 500);
 }
 
-/** Plays the first steps of the solution, each as soon as the engine allows it. */
+/** Plays the first steps of the reference solution, each as soon as the engine accepts it. */
 function play(session: Session, steps: number): void {
   for (const { command } of session.level.reference.slice(0, steps)) {
     for (let waits = 0; !session.query(command).ok && waits < 5000; waits += 1) {

@@ -7,7 +7,10 @@ import { textsPlugin } from '../../../scripts/vite/texts-plugin.ts';
 const here = fileURLToPath(new URL('.', import.meta.url));
 const project = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** Serves a desktop at any point of the first level's solution: `npx vite --config test/support/consoles-windows/vite.config.ts`. */
+/**
+ * Serves a Windows desktop at any step of the level 01 solution:
+ * `npx vite --config test/support/consoles-windows/vite.config.ts`.
+ */
 export default defineConfig({
   root: here,
   plugins: [react(), levelsPlugin({ root: project }), textsPlugin()],

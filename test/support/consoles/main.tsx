@@ -10,12 +10,12 @@ import '#ui/shell.css';
 import '#ui/console.css';
 
 /**
- * The page is steered by its query: `?lang=de&node=NODE1&steps=23&pace=60&view=state`.
- * `steps` is how much of the first level's solution was played before; `pace` is simulated seconds a second.
+ * The query string configures the page: `?lang=de&node=NODE1&steps=23&pace=60&view=state`. `steps` is the
+ * number of level 01 solution steps to play first. `pace` is simulated seconds per real second.
  */
 const query = new URLSearchParams(location.search);
 
-/** Servers to switch between, as the room does. */
+/** The servers whose screens can be selected. */
 const servers = ['NODE1', 'NODE2'] as const;
 
 function Page({ session }: { session: Session }): ReactNode {
@@ -56,7 +56,7 @@ async function start(): Promise<void> {
   setInterval(() => session.advanceTo(ms(session.frame().world.now + 100 * pace)), 100);
 }
 
-/** Plays the first steps of the solution, each as soon as the engine allows it. */
+/** Plays the first steps of the reference solution, each as soon as the engine accepts it. */
 function play(session: Session, steps: number): void {
   for (const { command } of session.level.reference.slice(0, steps)) {
     for (let waits = 0; !session.query(command).ok && waits < 5000; waits += 1) {

@@ -2,11 +2,11 @@ import type { CompiledLevel } from '#levels';
 import { createSession, runScript } from '#session';
 import type { RecordedRun } from './ways.ts';
 
-/** Plays the level's reference solution as a player would and keeps the log and the hash at the end. */
+/** Plays the level's reference solution and returns its command log and final hash. */
 export function recordSolution(level: CompiledLevel, seed: number): RecordedRun & { readonly hash: string } {
   const session = createSession({ level, seed });
   runScript(session, session.level.reference, level.setup.deadlineMs);
   const { world } = session.frame();
-  if (world.goal.outcome !== 'won') throw new Error(`The solution does not win on seed ${seed}.`);
+  if (world.goal.outcome !== 'won') throw new Error(`The reference solution fails with seed ${seed}.`);
   return { seed, log: session.log(), endMs: world.now, hash: session.hash() };
 }

@@ -4,17 +4,17 @@ import type { CompiledLevel } from '#levels';
 import { startWorld } from '#session';
 import { numbersFrom } from '../numbers-from.ts';
 
-/** A run that was played once and can be lived through again: what a save keeps. */
+/** The save data needed to replay a run. */
 export interface RecordedRun {
   readonly seed: number;
   readonly log: readonly Envelope<Command>[];
   readonly endMs: number;
 }
 
-/** How to live through a log: `pass` lets time go by, `keep` may put another world of the same value in place. */
+/** `advance` moves time forward. `afterCommand` may replace the world with an equal copy. */
 interface Way {
-  readonly pass: (world: World, to: number) => World;
-  readonly keep: (world: World) => World;
+  readonly advance: (world: World, to: number) => World;
+  readonly afterCommand: (world: World) => World;
 }
 
 const asItIs = (world: World): World => world;
@@ -30,8 +30,8 @@ function inOneJump(world: World, to: number): World {
   return drainUntil(world, ms(to));
 }
 
-/** Strides of 1 ms to 90 s that do not care where the events are. */
-function inRandomStrides(seed: number): Way['pass'] {
+/** Advances in random steps of 1 ms to 90 s, regardless of when events are scheduled. */
+function inRandomStrides(seed: number): Way['advance'] {
   const pick = numbersFrom(seed);
   return (world, to) => {
     let current = world;
@@ -42,28 +42,27 @@ function inRandomStrides(seed: number): Way['pass'] {
 }
 
 const ways = {
-  'event by event': (): Way => ({ pass: eventByEvent, keep: asItIs }),
-  'in one jump from command to command': (): Way => ({ pass: inOneJump, keep: asItIs }),
-  'in random strides': (seed: number): Way => ({ pass: inRandomStrides(seed), keep: asItIs }),
+  'event by event': (): Way => ({ advance: eventByEvent, afterCommand: asItIs }),
+  'in one jump from command to command': (): Way => ({ advance: inOneJump, afterCommand: asItIs }),
+  'in random steps': (seed: number): Way => ({ advance: inRandomStrides(seed), afterCommand: asItIs }),
   'restored from JSON at every command': (): Way => ({
-    pass: inOneJump,
-    keep: (world) => JSON.parse(JSON.stringify(world)) as World,
+    advance: inOneJump,
+    afterCommand: (world) => JSON.parse(JSON.stringify(world)) as World,
   }),
 };
 
-/** The ways in which the same log has to come to the same world. */
+/** Every strategy must produce the same world from the same log. */
 export type WayName = keyof typeof ways;
 
-/** Their names. */
 export const wayNames = Object.keys(ways) as readonly WayName[];
 
-/** Lives through a recorded run in one of the ways; the hash of the world at its end. */
+/** Replays a recorded run with the named strategy and returns the final world hash. */
 export function relive(level: CompiledLevel, run: RecordedRun, name: WayName): string {
   const way = ways[name](run.seed);
   let world = startWorld(level, run.seed);
   for (const envelope of run.log) {
-    world = way.pass(world, envelope.at);
-    world = way.keep(executeCommand(world, envelope).world);
+    world = way.advance(world, envelope.at);
+    world = way.afterCommand(executeCommand(world, envelope).world);
   }
-  return hashOf(way.pass(world, run.endMs));
+  return hashOf(way.advance(world, run.endMs));
 }

@@ -21,7 +21,7 @@ import {
 import { AccountWizard, PropertiesSample } from './dialog-samples.tsx';
 import { analysis, clusterTree, type ResourceRow, resourceRows, sampleMenu } from './sample.ts';
 
-/** A desktop with a console, a task list and, by variant, a wizard, a sheet or a message box. */
+/** A desktop with a console and a task list. `variant` adds a wizard, a property sheet or a message box. */
 export function ConsolesPage({ variant }: { variant: string }): ReactNode {
   const manager = useWindowManager(noWindows);
   const { open } = manager.actions;
@@ -190,7 +190,7 @@ function Cluadmin({ variant }: { variant: string }): ReactNode {
             setDialog('');
           }}
         >
-          Taking the group EVS1 offline disconnects 500 users. Do you want to go on?
+          Taking the group EVS1 offline disconnects 500 users. Do you want to continue?
         </MessageBox>
       ) : null}
     </ConsoleFrame>

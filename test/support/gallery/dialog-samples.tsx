@@ -15,7 +15,6 @@ import {
   type WizardPage,
 } from '#ui';
 
-/** Nodes to choose from. */
 export const nodeOptions = ['NODE1', 'NODE2', 'NODE3', 'NODE4'].map((label) => ({ id: label, label }));
 
 /** A property sheet with three pages. */
@@ -102,7 +101,9 @@ export function AccountWizard({ onClose }: { onClose: () => void }): ReactNode {
       id: 'welcome',
       kind: 'welcome',
       title: 'Welcome to the New Server Cluster Wizard',
-      content: <p>You will need a domain, a cluster name, an address and an account. Click Next to go on.</p>,
+      content: (
+        <p>You will need a domain, a cluster name, an address and an account. Click Next to continue.</p>
+      ),
     },
     {
       id: 'ip',
@@ -117,7 +118,7 @@ export function AccountWizard({ onClose }: { onClose: () => void }): ReactNode {
       title: 'Cluster Service Account',
       subtitle: 'The account under which the cluster service runs on each node.',
       canNext: user !== '' && password !== '',
-      nextDisabledReason: 'User name and password are needed.',
+      nextDisabledReason: 'User name and password are required.',
       content: (
         <>
           <TextField label="User name" labelPlacement="side" value={user} onChange={setUser} />
@@ -155,7 +156,7 @@ export function AccountWizard({ onClose }: { onClose: () => void }): ReactNode {
       kind: 'finish',
       title: 'Completing the wizard',
       canCancel: false,
-      content: <p>The cluster has been built.</p>,
+      content: <p>The cluster has been created.</p>,
     },
   ];
   return <Wizard title="New Server Cluster Wizard" pages={pages} onFinish={onClose} onCancel={onClose} />;

@@ -20,7 +20,7 @@ import {
 } from '#ui';
 import { AccountWizard, nodeOptions } from './dialog-samples.tsx';
 
-/** Every field once, in a window, and every picture. */
+/** A window that shows every field type and icon. */
 export function FieldsPage({ variant }: { variant: string }): ReactNode {
   const manager = useWindowManager(noWindows);
   const { open } = manager.actions;
@@ -71,7 +71,7 @@ function Fields({ variant }: { variant: string }): ReactNode {
           onChange={setText}
           description="At most 15 characters."
         />
-        <TextField label="Wrong" value="a b" error="A name has no spaces." />
+        <TextField label="Wrong" value="a b" error="Names cannot contain spaces." />
         <TextField label="Off" value="NODE1" isDisabled />
         <PasswordField label="Password" value="secret" />
         <TextField label="Log" value={'Line 1\nLine 2'} rows={3} isMono isReadOnly />

@@ -7,7 +7,7 @@ import { ConsolesPage } from './consoles-page.tsx';
 import { FieldsPage } from './fields-page.tsx';
 import { ShellPage } from './shell-page.tsx';
 
-/** The gallery is steered by its query: `?page=consoles&lang=de&theme=light&contrast=high`. */
+/** The query string configures the gallery: `?page=consoles&lang=de&theme=light&contrast=high`. */
 const query = new URLSearchParams(location.search);
 const pages = { consoles: ConsolesPage, fields: FieldsPage, shell: ShellPage } as const;
 

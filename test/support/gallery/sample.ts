@@ -1,6 +1,6 @@
 import type { MenuEntry, Task, TreeNode } from '#ui';
 
-/** A cluster as the classic console shows it; sample names are data and not translated. */
+/** A sample Cluster Administrator tree. Its labels are test data and are not translated. */
 export const clusterTree: readonly TreeNode[] = [
   {
     id: 'cluster',

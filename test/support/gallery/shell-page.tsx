@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { t } from '#i18n';
 import { Captions, Card, SegmentedControl } from '#ui';
 
-/** Every part of the shell kit. */
+/** Shows every component in the shell UI kit. */
 export function ShellPage(_: { variant: string }): ReactNode {
   const [pace, setPace] = useState<'pause' | '1' | '10' | '60'>('1');
   return (
@@ -10,7 +10,7 @@ export function ShellPage(_: { variant: string }): ReactNode {
       <h1 style={{ margin: 0 }}>{t('common:product')}</h1>
       <div style={{ display: 'flex', flexWrap: 'wrap', gap: '1.25rem', alignItems: 'end' }}>
         <SegmentedControl
-          label="Pace"
+          label="Speed"
           value={pace}
           onChange={setPace}
           segments={[

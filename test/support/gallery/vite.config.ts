@@ -6,7 +6,7 @@ import { textsPlugin } from '../../../scripts/vite/texts-plugin.ts';
 const here = fileURLToPath(new URL('.', import.meta.url));
 const project = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** Serves the page that shows every part of the kit: `npx vite --config test/support/gallery/vite.config.ts`. */
+/** Serves the UI component gallery: `npx vite --config test/support/gallery/vite.config.ts`. */
 export default defineConfig({
   root: here,
   plugins: [react(), textsPlugin()],

@@ -7,7 +7,7 @@ import type { LaunchMode, MoodleActivity } from './moodle-activity.ts';
 
 export type Content = Omit<LmsPackage, 'version'>;
 
-/** A browser whose storage lasts between visits. Tests that use it must restore mocks and globals. */
+/** A mock browser whose storage persists between visits. Tests that use it must restore mocks and globals. */
 export class Computer {
   readonly storage = keepers.memoryKeeper();
   private page = new EventTarget();

@@ -14,17 +14,20 @@ const KINDS: Readonly<Record<string, string>> = {
   svg: 'image/svg+xml',
 };
 
-/** What the platform has of a learner. */
+/** The SCORM data that the LMS stores for a learner. */
 export interface Kept {
   readonly cmi: Readonly<Record<string, unknown>>;
 }
 
-/** A learning platform with one package and one learner: its page frames the package and has the API. */
+/**
+ * A mock LMS with one package and one learner. Its page provides the SCORM API and loads the package in a
+ * frame.
+ */
 export class LmsServer {
   kept: Kept | null = null;
-  /** While it is down, what is sent gets lost. */
+  /** While true, commits fail and their data is discarded. */
   isDown = false;
-  /** Errors that the API has told the package. */
+  /** The errors that the SCORM API reported to the package. */
   readonly errors: unknown[] = [];
   private readonly files: Readonly<Record<string, Uint8Array>>;
   private readonly version: keyof typeof API;
@@ -80,10 +83,10 @@ export class LmsServer {
   const kept = ${kept};
   if (kept !== null) api.loadFromJSON(kept);
   (api.cmi.core ?? api.cmi).entry = kept === null ? 'ab-initio' : 'resume';
-  const tell = api.throwSCORMError;
+  const originalThrow = api.throwSCORMError;
   api.throwSCORMError = (...error) => {
     fetch('./error', { method: 'POST', body: JSON.stringify(error) });
-    return tell.apply(api, error);
+    return originalThrow.apply(api, error);
   };
   window.${place} = api;
   document.body.append(Object.assign(document.createElement('iframe'), { src: './package/index.html' }));

@@ -1,10 +1,10 @@
 import { Scorm12API, Scorm2004API } from 'scorm-again';
 import type { ScormVersion } from '#lms';
 
-/** What a page of the platform has for a package: the real API, over a line that can be cut. */
+/** A mock LMS that provides a real SCORM API and can simulate a lost connection. */
 export class Platform {
   readonly version: ScormVersion;
-  /** What has arrived. */
+  /** The last successfully committed data. */
   kept: { readonly cmi: Readonly<Record<string, unknown>> } | null = null;
   isDown = false;
   readonly errors: unknown[] = [];
@@ -15,7 +15,7 @@ export class Platform {
     this.version = version;
   }
 
-  /** The window that frames the package, at a new visit. */
+  /** Starts a new visit and returns the package's parent window. */
   page(): Record<string, unknown> {
     const settings = { logLevel: 5 } as const;
     const api = this.version === '1.2' ? new Scorm12API(settings) : new Scorm2004API(settings);
@@ -30,7 +30,7 @@ export class Platform {
     this.visits += 1;
     const visit = this.visits;
     api.storeData = () => {
-      // A page that was killed sends nothing more.
+      // A page from an earlier visit can no longer commit.
       if (this.isDown || visit !== this.visits) return { result: 'false', errorCode: 0 };
       this.kept = JSON.parse(api.renderCMIToJSONString()) as Platform['kept'];
       this.onArrival();
@@ -39,7 +39,7 @@ export class Platform {
     return { [this.version === '1.2' ? 'API' : 'API_1484_11']: api };
   }
 
-  /** What the trainer sees. */
+  /** The grade as the instructor sees it. */
   get grade(): { readonly status: unknown; readonly raw: unknown } {
     const cmi = this.kept?.cmi as Record<string, Record<string, never>>;
     const core = this.version === '1.2' ? cmi['core'] : cmi;

@@ -13,17 +13,20 @@ import {
 } from './moves.ts';
 import { PASSWORD } from './preparing.ts';
 
-/** Warnings do not stop the wizard: the second node is on while the first one is prepared. */
-const ANALYSIS_PASSED = /^(Everything checked fits|There are warnings)/;
+/**
+ * Warnings do not block the wizard. They occur because the second node is running while the first is
+ * configured.
+ */
+const ANALYSIS_PASSED = /^(All checks passed|The analysis completed with warnings)/;
 
-/** From the page before the analysis to the page after it. */
+/** Starts the wizard's analysis, waits for it to pass and continues to the next page. */
 async function passAnalysis(hands: Hands, wizard: Locator): Promise<void> {
   await next(hands, wizard);
   await wizard.getByText(ANALYSIS_PASSED).waitFor();
   await next(hands, wizard);
 }
 
-/** From the password of the cluster service's account to the end of the wizard. */
+/** Enters the Cluster service account password and completes the wizard. */
 async function finishAsService(hands: Hands, wizard: Locator): Promise<void> {
   await hands.write(wizard.getByLabel('Password'), PASSWORD);
   await next(hands, wizard);
@@ -33,7 +36,7 @@ async function finishAsService(hands: Hands, wizard: Locator): Promise<void> {
   await hands.press(button(wizard, 'Finish'));
 }
 
-/** New Server Cluster on the first node. */
+/** Runs the New Server Cluster Wizard on NODE1. */
 export async function buildCluster(hands: Hands): Promise<void> {
   const window = await openConsole(hands, 'NODE1', ['Administrative Tools', 'Cluster Administrator']);
   const open = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
@@ -50,7 +53,7 @@ export async function buildCluster(hands: Hands): Promise<void> {
   await finishAsService(hands, wizard);
 }
 
-/** Add Nodes for the second. */
+/** Adds NODE2 with the Add Nodes Wizard. */
 export async function addSecondNode(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator');
   const tree = window.getByRole('treegrid', { name: 'Cluster tree' });
@@ -64,7 +67,7 @@ export async function addSecondNode(hands: Hands): Promise<void> {
   await finishAsService(hands, wizard);
 }
 
-/** The Distributed Transaction Coordinator. */
+/** Creates the Distributed Transaction Coordinator resource and brings it online. */
 export async function createMsdtc(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator');
   await newResource(hands, window, 'Cluster Group', {
@@ -78,7 +81,7 @@ export async function createMsdtc(hands: Hands): Promise<void> {
   await letTimePass(hands, onlineIn(window, 'MSDTC'));
 }
 
-/** The Windows components that NODE2 lacks. */
+/** Installs the SMTP and NNTP components, which are missing on NODE2. */
 async function addComponents(hands: Hands, node: string): Promise<void> {
   const wizard = await openConsole(
     hands,
@@ -95,7 +98,7 @@ async function addComponents(hands: Hands, node: string): Promise<void> {
   await hands.press(button(wizard, 'Finish'));
 }
 
-/** Exchange Setup on both nodes, one after the other. */
+/** Runs Exchange Setup on each node in turn. */
 export async function installExchange(hands: Hands): Promise<void> {
   for (const node of ['NODE1', 'NODE2']) {
     await hands.openScreen(node);
@@ -116,7 +119,7 @@ export async function installExchange(hands: Hands): Promise<void> {
   }
 }
 
-/** Group, address, name, disk, System Attendant: the Exchange virtual server. */
+/** Creates the Exchange Virtual Server: its group, IP address, network name, disk and System Attendant. */
 export async function buildVirtualServer(hands: Hands): Promise<void> {
   await hands.openScreen('NODE1');
   const window = windowCalled(hands, 'Cluster Administrator');
@@ -161,14 +164,14 @@ export async function buildVirtualServer(hands: Hands): Promise<void> {
     },
   });
   await hands.command(window, tree, 'EVS1', ['Bring Online']);
-  await letTimePass(hands, objectiveDone(hands, 'The virtual server is online and the users have mail'));
+  await letTimePass(hands, objectiveDone(hands, 'Create EVS1 and bring it online'));
 }
 
 interface ResourcePlan {
   readonly name: string;
   readonly type: string;
   readonly dependencies: readonly string[];
-  /** Fills the pages behind Dependencies up to, and without, the last button. */
+  /** Completes the pages after Dependencies without clicking Finish. */
   readonly parameters: (pages: Locator) => Promise<void>;
 }
 

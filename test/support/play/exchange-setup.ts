@@ -5,7 +5,7 @@ import { goOn, refused } from './wizards.ts';
 
 const TITLE = 'Exchange Server 2003 Setup';
 
-/** Setup up to its list of components; the terms have to be agreed to. */
+/** Advances Exchange Setup to Component Selection, checking that the license agreement must be accepted. */
 export async function toComponents(hands: Hands, node: string): Promise<Locator> {
   const window = await openConsole(hands, node, ['Exchange CD', 'Setup'], TITLE);
   await goOn(hands, window, 'License Agreement');

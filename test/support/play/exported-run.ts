@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Hands } from './hands.ts';
 
-/** What `replay --json` tells of a save. */
+/** The output of `replay --json`. */
 export interface Replayed {
   readonly ok: boolean;
   readonly hash: string;
@@ -11,7 +11,7 @@ export interface Replayed {
   readonly report: { readonly outcome: string; readonly lostUserMs: number; readonly medal: string };
 }
 
-/** Exports the run from the debrief; where the file is and the hash in it. */
+/** Exports the run from the debrief and returns the file's path and recorded hash. */
 export async function exportRun(hands: Hands): Promise<{ readonly path: string; readonly hash: string }> {
   const download = hands.page.waitForEvent('download');
   await hands.press(hands.page.getByRole('button', { name: 'Export run' }));
@@ -20,7 +20,7 @@ export async function exportRun(hands: Hands): Promise<{ readonly path: string; 
   return { path, hash };
 }
 
-/** Re-runs a save with the command line, as a teacher would. */
+/** Replays a save from the command line, as an instructor would. */
 export function replay(path: string): Replayed {
   const words = ['run', '--silent', 'sim', '--', 'replay', path, '--json'];
   return JSON.parse(execFileSync('npm', words, { encoding: 'utf8' })) as Replayed;

@@ -1,9 +1,12 @@
 import type { Page } from 'playwright-core';
 
-/** Long enough for the wiring list to come up and for the coach to look again. */
+/** Allows time for the wiring list to open and the coach to update. */
 const LOOK_MS = 500;
 
-/** Wins a level with nothing but the key that leads to what the coach points at, and Enter. Gives what he has said. */
+/**
+ * Completes a level by pressing F9 to focus each coach target and activating it. Returns the coach's
+ * instructions.
+ */
 export async function followCoach(page: Page): Promise<string> {
   const won = page.getByRole('heading', { level: 1, name: 'Level complete' });
   const said = new Set<string>();

@@ -1,43 +1,42 @@
 import type { Locator, Page } from 'playwright-core';
 
 /**
- * The hands of a trainee on the game's page: everything that the walk through a level needs, by role and label only.
- * One pair uses the mouse, the other one nothing but the keyboard.
+ * The user actions needed to play a level, with elements located by role and label. One implementation uses
+ * the mouse, and the other uses only the keyboard.
  */
 export interface Hands {
   readonly page: Page;
-  /** Presses a button, follows a link, ticks a box or chooses a radio button. */
+  /** Activates a button, link, check box or radio button. */
   press(target: Locator): Promise<void>;
-  /** Replaces what is in a text field. */
+  /** Replaces the contents of a text field. */
   write(field: Locator, text: string): Promise<void>;
-  /** Fills the four parts of the address field in `form` that is called `label`. */
+  /** Fills all four octets of the IP address field with this label. */
   writeAddress(form: Locator, label: string, address: string): Promise<void>;
-  /** Opens a drop-down list and chooses from it. */
+  /** Opens a drop-down list and selects an option. */
   choose(dropDown: Locator, option: string): Promise<void>;
-  /** Takes options over from the list box called `from` to the one beside it. */
+  /** Moves options from the list box labeled `from` to the adjacent one. */
   takeOver(form: Locator, from: string, options: readonly string[]): Promise<void>;
-  /** Selects a line of a list or tree, found by the text it begins with. */
+  /** Selects a list or tree row by its text. */
   selectRow(list: Locator, row: string): Promise<void>;
-  /** Opens a line of a list or tree: double-click or Enter. */
+  /** Opens a list or tree row with a double-click or Enter. */
   openRow(list: Locator, row: string): Promise<void>;
-  /** Chooses a command for a line of a list or tree, by its context menu or by the menu bar of `window`. */
+  /** Runs a command from the context menu of a list or tree row. */
   command(window: Locator, list: Locator, row: string, path: readonly string[]): Promise<void>;
-  /** Chooses from a menu whose button is `button`. */
+  /** Opens a menu with `button` and selects the item at `path`. */
   menu(button: Locator, path: readonly string[]): Promise<void>;
-  /** Lays a cable between two ports, each `DEVICE/port`. */
+  /** Connects a cable between two ports, each written as `DEVICE/port`. */
   connect(from: string, to: string): Promise<void>;
-  /** Presses the power button of a device. */
   pressPower(device: string): Promise<void>;
-  /** Opens the screen of a server. */
+  /** Opens a server screen. */
   openScreen(node: string): Promise<void>;
 }
 
-/** One of the four parts (1 to 4) of an address field. */
+/** Locates one octet (1 to 4) of an IP address field. */
 export function addressPart(form: Locator, label: string, position: number): Locator {
   return form.getByRole('textbox', { name: new RegExp(`^${label}:* .*${position} of 4$`) });
 }
 
-/** The line of a list, tree or list box in which this text stands. */
+/** Locates the first row or option that contains an element with exactly this text. */
 export function lineOf(list: Locator, text: string): Locator {
   return list
     .getByRole('row')

@@ -1,12 +1,12 @@
 import type { Locator, Page } from 'playwright-core';
 import { addressPart, type Hands, lineOf } from './hands.ts';
 
-/** Tab stops between two things of one page; more means that there is no way. */
+/** An element that needs more Tab presses than this is considered unreachable. */
 const FARTHEST_TABS = 150;
-/** Lines of a list, tree or grid. */
+/** The maximum number of rows to search in a list, tree or grid. */
 const FARTHEST_LINES = 120;
 
-/** Plays with the keyboard alone: Tab and arrow keys find everything, and no element is ever focused by force. */
+/** Creates a driver that navigates with Tab and the arrow keys and never sets focus programmatically. */
 export function keyboardHands(page: Page): Hands {
   return new KeyboardHands(page);
 }
@@ -22,32 +22,32 @@ class KeyboardHands implements Hands {
     const role = await roleOf(target);
     if (role === 'radio') return this.#chooseRadio(target);
     if (role === 'tab') {
-      await this.#reach(target.locator('xpath=ancestor::*[@role="tablist"]'));
-      return this.#walk(target, 'ArrowRight');
+      await this.#tabTo(target.locator('xpath=ancestor::*[@role="tablist"]'));
+      return this.#arrowTo(target, 'ArrowRight');
     }
-    await this.#reach(target);
+    await this.#tabTo(target);
     await this.#key(role === 'checkbox' ? 'Space' : 'Enter');
   }
 
   async write(field: Locator, text: string): Promise<void> {
-    await this.#reach(field);
+    await this.#tabTo(field);
     await this.#key('Control+A');
     await this.#key('Delete');
     await this.page.keyboard.type(text);
   }
 
   async writeAddress(form: Locator, label: string, address: string): Promise<void> {
-    await this.#reach(addressPart(form, label, 1));
+    await this.#tabTo(addressPart(form, label, 1));
     await this.page.keyboard.type(address);
   }
 
   async choose(dropDown: Locator, option: string): Promise<void> {
-    await this.#reach(dropDown);
+    await this.#tabTo(dropDown);
     await this.#key('Enter');
     const entry = this.page.getByRole('option', { name: option, exact: true });
     await entry.waitFor();
     await this.#key('Home');
-    await this.#walk(entry, 'ArrowDown');
+    await this.#arrowTo(entry, 'ArrowDown');
     await this.#key('Enter');
   }
 
@@ -59,10 +59,10 @@ class KeyboardHands implements Hands {
   }
 
   async selectRow(list: Locator, name: string): Promise<void> {
-    await this.#reach(list);
+    await this.#tabTo(list);
     await lineOf(list, name).waitFor();
     await this.#key('Home');
-    await this.#walk(lineOf(list, name), 'ArrowDown');
+    await this.#arrowTo(lineOf(list, name), 'ArrowDown');
   }
 
   async openRow(list: Locator, name: string): Promise<void> {
@@ -77,7 +77,7 @@ class KeyboardHands implements Hands {
   }
 
   async menu(button: Locator, path: readonly string[]): Promise<void> {
-    await this.#reach(button);
+    await this.#tabTo(button);
     await this.#key('Enter');
     await this.#pickFrom(path);
   }
@@ -87,7 +87,7 @@ class KeyboardHands implements Hands {
     await this.#key('Enter');
     const dialog = this.page.getByRole('dialog', { name: `Connect ${portName(from)}` });
     const targets = dialog.getByRole('listbox', { name: 'Connect to' });
-    await this.#reach(targets);
+    await this.#tabTo(targets);
     await this.#key('Home');
     const wanted = await targets
       .getByRole('option', { name: portName(to), exact: true })
@@ -106,7 +106,7 @@ class KeyboardHands implements Hands {
   }
 
   async openScreen(node: string): Promise<void> {
-    await this.#reach(this.page.getByRole('button', { name: `Screen of ${node}`, exact: true }));
+    await this.#tabTo(this.page.getByRole('button', { name: `${node} screen`, exact: true }));
     await this.#key('Enter');
   }
 
@@ -114,31 +114,31 @@ class KeyboardHands implements Hands {
     return this.page.keyboard.press(name);
   }
 
-  /** Tabs until the focus is on `target`, or inside of it. */
-  async #reach(target: Locator): Promise<void> {
+  /** Presses Tab until focus is on or inside `target`. */
+  async #tabTo(target: Locator): Promise<void> {
     const element = target.first();
     await element.waitFor();
     for (let tabs = 0; tabs <= FARTHEST_TABS; tabs += 1) {
       if (await element.evaluate(holdsFocus)) return;
       await this.#key('Tab');
     }
-    throw new Error(`${FARTHEST_TABS} times Tab never came to ${element}`);
+    throw new Error(`Could not reach ${element} after ${FARTHEST_TABS} Tab presses`);
   }
 
-  /** Goes with an arrow key until the focus is on `target`. */
-  async #walk(target: Locator, arrow: string): Promise<void> {
+  /** Presses an arrow key until focus is on `target`. */
+  async #arrowTo(target: Locator, arrow: string): Promise<void> {
     await target.first().waitFor();
     for (let steps = 0; steps <= FARTHEST_LINES; steps += 1) {
       if (await target.first().evaluate(holdsFocus)) return;
       await this.#key(arrow);
     }
-    throw new Error(`${FARTHEST_LINES} times ${arrow} never came to ${target}`);
+    throw new Error(`Could not reach ${target} after ${FARTHEST_LINES} ${arrow} presses`);
   }
 
   async #pickFrom(path: readonly string[]): Promise<void> {
     for (const [index, item] of path.entries()) {
       const entry = this.page.getByRole('menuitem', { name: item, exact: true }).last();
-      await this.#walk(entry, 'ArrowDown');
+      await this.#arrowTo(entry, 'ArrowDown');
       await this.#key(index < path.length - 1 ? 'ArrowRight' : 'Enter');
     }
   }
@@ -146,28 +146,28 @@ class KeyboardHands implements Hands {
   async #wiringCell(name: string): Promise<void> {
     const grid = this.page.getByRole('grid', { name: 'Devices and ports' });
     if (!(await grid.isVisible())) {
-      await this.#reach(this.page.getByRole('button', { name: 'Open wiring list' }));
+      await this.#tabTo(this.page.getByRole('button', { name: 'Open wiring list' }));
       await this.#key('Enter');
     }
     const cell = this.page.getByRole('button', { name, exact: true });
-    await this.#reach(grid);
+    await this.#tabTo(grid);
     for (let up = 0; up < FARTHEST_LINES && !(await isInFirstRow(grid)); up += 10) await this.#key('PageUp');
     await this.#key('End');
     const row = grid.getByRole('row').filter({ has: cell });
-    await this.#walk(row, 'ArrowDown');
+    await this.#arrowTo(row, 'ArrowDown');
     await this.#key('Home');
-    await this.#walk(cell, 'ArrowRight');
+    await this.#arrowTo(cell, 'ArrowRight');
   }
 
   async #chooseRadio(target: Locator): Promise<void> {
-    await this.#reach(target.locator('xpath=ancestor::*[@role="radiogroup"][1]'));
+    await this.#tabTo(target.locator('xpath=ancestor::*[@role="radiogroup"][1]'));
     for (let steps = 0; steps < 10 && !(await target.evaluate(holdsFocus)); steps += 1)
       await this.#key('ArrowDown');
     await this.#key('Space');
   }
 }
 
-/** `NODE1/nic1` as the wiring list calls it. */
+/** Converts a port ID such as `NODE1/nic1` to its wiring list label. */
 function portName(port: string): string {
   const [device, socket = ''] = port.split('/');
   return `${device} · ${socket.toUpperCase()}`;

@@ -3,7 +3,7 @@ import type { Hands } from './hands.ts';
 import { button, LONGEST_WAIT_MS, letTimePass, objectiveDone, setPace } from './moves.ts';
 import { createAccount, prepareDisks, prepareWindows } from './preparing.ts';
 
-/** Two nodes and their array, with two ways for everything. */
+/** Redundant cabling for the two nodes and their storage array. */
 export const CABLES: readonly (readonly [string, string])[] = [
   ['NODE1/psu1', 'PDU-A/out2'],
   ['NODE1/psu2', 'UPS-A/out2'],
@@ -36,19 +36,19 @@ export async function playLevelOne(hands: Hands, seed: number): Promise<void> {
   await openDebrief(hands);
 }
 
-/** From the title screen to the room, by the way that a newcomer takes. */
+/** Navigates from the title screen to the rack room as a new player would. */
 async function enterFromTitle(hands: Hands, seed: number): Promise<void> {
   const { page } = hands;
   await hands.press(page.getByRole('link', { name: 'New game' }));
   const card = page.getByRole('article', { name: 'Build your first cluster' });
   await hands.press(card.getByRole('link', { name: 'Briefing' }));
   await hands.write(page.getByLabel('Seed'), String(seed));
-  await hands.press(button(page, 'Enter the room'));
-  await page.getByRole('heading', { name: 'Level First cluster' }).waitFor({ state: 'attached' });
+  await hands.press(button(page, 'Enter the rack room'));
+  await page.getByRole('heading', { name: 'Level Build your first cluster' }).waitFor({ state: 'attached' });
   await setPace(hands, 'Pause');
 }
 
-/** Lays every cable and starts the servers. */
+/** Connects every cable and starts the servers. */
 async function wireAndStart(hands: Hands): Promise<void> {
   for (const [from, to] of CABLES) await hands.connect(from, to);
   const { page } = hands;
@@ -56,13 +56,13 @@ async function wireAndStart(hands: Hands): Promise<void> {
   for (const node of ['NODE1', 'NODE2']) await hands.pressPower(node);
 }
 
-/** Waits for the failure, gives the dead node its power back, and sees the level won. */
+/** Waits for the failure, restores power to the failed node and waits for the level to complete. */
 async function liveThroughFailure(hands: Hands): Promise<void> {
   const { page } = hands;
-  await setPace(hands, '60 times');
-  // Nobody sleeps through a failure: time comes down by itself and says why.
+  await setPace(hands, '60×');
+  // A failure automatically resets the speed and displays the reason.
   await page
-    .getByText('Speed was reset to 1×. Reception: no mail.')
+    .getByText('Speed was reset to 1×. Reception: Email is down.')
     .first()
     .waitFor({ timeout: LONGEST_WAIT_MS });
   await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
@@ -73,12 +73,11 @@ async function liveThroughFailure(hands: Hands): Promise<void> {
   await hands.connect(`${hit}/psu1`, 'PDU-A/out5');
   await hands.connect(`${hit}/psu2`, 'UPS-A/out5');
   await hands.pressPower(hit ?? '');
-  // The end of a level stops time by itself.
-  await setPace(hands, '60 times');
+  // The simulation pauses automatically when the level ends.
+  await setPace(hands, '60×');
   await page.getByRole('heading', { name: 'Level complete' }).waitFor({ timeout: LONGEST_WAIT_MS });
 }
 
-/** From the end of the level to its debrief. */
 async function openDebrief(hands: Hands): Promise<void> {
   await hands.press(hands.page.getByRole('link', { name: 'View debrief' }));
   await hands.page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();

@@ -1,32 +1,31 @@
 import type { Locator, Page } from 'playwright-core';
 import { type Hands, lineOf } from './hands.ts';
 
-/** Half an hour of the level at sixty times takes half a minute; a busy machine may need longer. In ms. */
+/** At 60× speed, 30 simulated minutes take 30 seconds. A busy machine can take much longer. */
 export const LONGEST_WAIT_MS = 180_000;
 
-/** A button by the whole of its name. */
+/** Locates a button by its exact name. */
 export function button(within: Locator | Page, name: string): Locator {
   return within.getByRole('button', { name, exact: true });
 }
 
-/** Goes to a wizard's next page. */
 export async function next(hands: Hands, wizard: Locator): Promise<void> {
   await hands.press(button(wizard, 'Next >'));
 }
 
-/** Answers the message box over a window. */
+/** Clicks a button in a window's message box and waits for the box to close. */
 export async function answer(hands: Hands, window: Locator, choice: string): Promise<void> {
   const box = window.getByRole('alertdialog');
   await hands.press(button(box, choice));
   await box.waitFor({ state: 'hidden' });
 }
 
-/** The desktop of a running server. */
+/** Locates a running server's desktop. */
 export function desktopOf(hands: Hands, node: string): Locator {
   return hands.page.getByRole('region', { name: node, exact: true });
 }
 
-/** The window with this title on the desktop that is shown. */
+/** Locates a window by title on the visible desktop. */
 export function windowCalled(hands: Hands, title: string): Locator {
   return hands.page.getByRole('dialog', { name: title }).filter({ visible: true });
 }
@@ -44,12 +43,12 @@ export async function openConsole(
   return window;
 }
 
-/** The line of a resource, once it reads Online. */
+/** Locates a resource's row when its state is Online. */
 export function onlineIn(list: Locator, resource: string): Locator {
   return lineReading(list, resource, 'Online');
 }
 
-/** The line of a resource, once it reads Offline and no longer Offline Pending. */
+/** Locates a resource's row when its state is Offline. Offline Pending does not match. */
 export function offlineIn(list: Locator, resource: string): Locator {
   return lineReading(list, resource, 'Offline');
 }
@@ -58,22 +57,22 @@ function lineReading(list: Locator, resource: string, state: string): Locator {
   return lineOf(list, resource).filter({ has: list.page().getByText(state, { exact: true }) });
 }
 
-/** Sets the pace by its own buttons. */
+/** Selects a simulation speed by its label. */
 export async function setPace(hands: Hands, pace: string): Promise<void> {
   await hands.press(hands.page.getByRole('radio', { name: pace }));
 }
 
-/** Lets simulated time run fast until something shows, then stops it again. A failure on the way brings it down: then it is set anew. */
+/** Runs at 60× until an element appears, then pauses. Restores the speed if a failure resets it. */
 export async function letTimePass(hands: Hands, until: Locator): Promise<void> {
   const slowed = hands.page.getByRole('radio', { name: 'Real time', checked: true });
   while (!(await until.first().isVisible())) {
-    await setPace(hands, '60 times');
+    await setPace(hands, '60×');
     await until.or(slowed).first().waitFor({ timeout: LONGEST_WAIT_MS });
   }
   await setPace(hands, 'Pause');
 }
 
-/** Skips over long work to its end, as often as it takes until something shows. */
+/** Clicks "Skip ahead until done" repeatedly until an element appears. */
 export async function skipWork(hands: Hands, until: Locator): Promise<void> {
   const skip = button(hands.page, 'Skip ahead until done');
   const isThere = () => until.first().isVisible();
@@ -85,7 +84,7 @@ export async function skipWork(hands: Hands, until: Locator): Promise<void> {
   }
 }
 
-/** The line of an objective that is met. */
+/** Locates a completed objective. */
 export function objectiveDone(hands: Hands, title: string): Locator {
-  return hands.page.getByRole('listitem').filter({ hasText: `${title} (done)` });
+  return hands.page.getByRole('listitem').filter({ hasText: `${title} (complete)` });
 }

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { addressPart, type Hands, lineOf } from './hands.ts';
 
-/** Plays with the mouse: cables are dragged on the canvas, menus and wizards are clicked. */
+/** Creates a driver that uses the mouse to drag cables on the canvas and click through menus and wizards. */
 export function pointerHands(page: Page): Hands {
   const pickFrom = async (path: readonly string[]) => {
     for (const [index, item] of path.entries()) {
@@ -13,7 +13,7 @@ export function pointerHands(page: Page): Hands {
   const hands: Hands = {
     page,
     async press(target) {
-      // The box of a radio button or tick is drawn by its label, which is what the mouse meets.
+      // Radio buttons and check boxes are drawn by their labels, so the label receives the click.
       const label = target.locator('xpath=ancestor::label[1]');
       await ((await label.count()) > 0 ? label : target).click();
     },
@@ -57,14 +57,14 @@ export function pointerHands(page: Page): Hands {
       await page.mouse.up();
     },
     async pressPower(device) {
-      // The buttons are at the front, the sockets at the rear.
+      // Power buttons are on the front and ports are on the rear.
       await page.getByRole('button', { name: 'Front view' }).click();
       const { x, y } = await placeOf(page, `[data-power="dev:${device}"]`);
       await page.mouse.click(x, y);
       await page.getByRole('button', { name: 'Rear view' }).click();
     },
     async openScreen(node) {
-      await page.getByRole('button', { name: `Screen of ${node}`, exact: true }).click();
+      await page.getByRole('button', { name: `${node} screen`, exact: true }).click();
     },
   };
   return hands;
@@ -72,11 +72,11 @@ export function pointerHands(page: Page): Hands {
 
 const portMark = (port: string) => `.port-name[data-port="${port}"]`;
 
-/** Where the room shows what carries this mark, in CSS pixels: each mark stands exactly on it. */
+/** Returns the position, in CSS pixels, of the DOM marker that overlays a port or button on the canvas. */
 async function placeOf(page: Page, mark: string): Promise<{ x: number; y: number }> {
   const names = page.getByRole('button', { name: 'Port names', pressed: false });
   if (await names.isVisible()) await names.click();
-  // A mark has no place before the room has been drawn with it.
+  // A marker is not positioned until the rack room has rendered.
   await page.locator(`${mark}[style*=translate]:not([hidden])`).waitFor({ state: 'attached' });
   return page.locator(mark).evaluate((element) => {
     const { x, y } = element.getBoundingClientRect();

@@ -4,10 +4,10 @@ import { button, desktopOf, letTimePass, next, openConsole, skipWork } from './m
 
 const PLAN = { networkMask: '255.255.0.0', privateMask: '255.255.255.0', controller: '10.1.0.10' };
 
-/** Of the account that the Cluster service runs under. */
+/** The Cluster service account password. */
 export const PASSWORD = 'Heart-8eat';
 
-/** Static addresses on both nodes. */
+/** Assigns static IP addresses on both nodes. */
 export async function prepareWindows(hands: Hands): Promise<void> {
   for (const [index, node] of ['NODE1', 'NODE2'].entries()) {
     await hands.openScreen(node);
@@ -62,7 +62,7 @@ async function namesIn(list: Locator): Promise<readonly string[]> {
   return list.getByRole('rowheader').allInnerTexts();
 }
 
-/** Signatures, partitions and letters for the two shared disks. */
+/** Initializes and partitions the two shared disks and assigns their drive letters. */
 export async function prepareDisks(hands: Hands): Promise<void> {
   await hands.openScreen('NODE1');
   const window = await openConsole(hands, 'NODE1', ['Administrative Tools', 'Disk Management']);
@@ -88,7 +88,7 @@ export async function prepareDisks(hands: Hands): Promise<void> {
   }
 }
 
-/** The account under which the Cluster service runs. */
+/** Creates the Cluster service account. */
 export async function createAccount(hands: Hands): Promise<void> {
   const window = await openConsole(hands, 'NODE1', [
     'Administrative Tools',

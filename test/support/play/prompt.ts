@@ -1,7 +1,9 @@
 import type { Locator } from 'playwright-core';
 import type { Hands } from './hands.ts';
 
-/** Types lines at a server's Command Prompt, over whatever is open there, and closes it again. */
+/**
+ * Opens a server's Command Prompt, runs each command, waits for its expected output and closes the window.
+ */
 export async function atPrompt(
   { page }: Hands,
   node: string,
@@ -12,7 +14,7 @@ export async function atPrompt(
     .filter({ visible: true })
     .first()
     .dblclick();
-  const prompt: Locator = page.getByLabel(new RegExp(`^Command line of ${node}`)).filter({ visible: true });
+  const prompt: Locator = page.getByLabel(new RegExp(`^Command line on ${node}`)).filter({ visible: true });
   const output = page.getByRole('log', { name: 'Command output' }).filter({ visible: true });
   for (const [line, prints] of lines) {
     await prompt.fill(line);

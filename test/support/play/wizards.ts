@@ -3,11 +3,11 @@ import { expect } from 'vitest';
 import type { Hands } from './hands.ts';
 import { button, next } from './moves.ts';
 
-/** A text field by the whole of its label. */
+/** Locates a text field by its exact label. */
 export const field = (within: Locator, name: string): Locator =>
   within.getByRole('textbox', { name, exact: true });
 
-/** The page says what is wrong and does not go on. */
+/** Asserts that the wizard shows `message` and disables Next and Finish. */
 export async function refused(wizard: Locator, why: string | RegExp): Promise<void> {
   await wizard.getByText(why).first().waitFor();
   for (const name of ['Next >', 'Finish']) {
@@ -16,7 +16,7 @@ export async function refused(wizard: Locator, why: string | RegExp): Promise<vo
   }
 }
 
-/** Writes one value after the other, each of which the page refuses. */
+/** Enters each value and asserts that the wizard rejects it. */
 export async function refusedAll(
   hands: Hands,
   wizard: Locator,
@@ -29,18 +29,18 @@ export async function refusedAll(
   }
 }
 
-/** Goes on; the next page is there when its heading is. */
+/** Clicks Next and waits for the next page's heading. */
 export async function goOn(hands: Hands, wizard: Locator, heading: string | RegExp): Promise<void> {
   await next(hands, wizard);
   await wizard.getByRole('heading', { name: heading }).waitFor();
 }
 
-/** Goes back over so many pages. */
+/** Clicks Back `pages` times. */
 export async function goBack(hands: Hands, wizard: Locator, pages: number): Promise<void> {
   for (let page = 0; page < pages; page += 1) await hands.press(button(wizard, '< Back'));
 }
 
-/** Leaves the wizard by its button. */
+/** Clicks Cancel and waits for the wizard to close. */
 export async function cancel(hands: Hands, wizard: Locator): Promise<void> {
   await hands.press(button(wizard, 'Cancel'));
   await wizard.waitFor({ state: 'hidden' });

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 
-/** A trainee's hands on the screen of one server, in English. What lies on top gets the click. */
+/** Operates a server screen by its English labels. If several controls match, it uses the topmost. */
 export class Desk {
   readonly page: Page;
 
@@ -8,88 +8,88 @@ export class Desk {
     this.page = page;
   }
 
-  /** Shows a server's screen over the room. */
+  /** Opens a server screen over the rack room. */
   async screenOf(node: string): Promise<void> {
     await this.page
       .getByRole('complementary')
-      .getByRole('button', { name: `Screen of ${node}` })
+      .getByRole('button', { name: `${node} screen` })
       .click();
     await this.page.locator('.kvm').waitFor();
   }
 
-  /** Start ▸ folders ▸ program. */
+  /** Starts a program by its Start menu path. */
   async start(...path: readonly string[]): Promise<void> {
     await this.press('Start');
     await this.pick(...path);
   }
 
-  /** Chooses from the menu that is open. */
+  /** Clicks each menu item in `path`. */
   async pick(...path: readonly string[]): Promise<void> {
     for (const name of path) await this.page.getByRole('menuitem', { name, exact: true }).last().click();
   }
 
-  /** Presses the topmost button of this name. */
+  /** Clicks the topmost button with this name. */
   async press(name: string): Promise<void> {
     await this.page.getByRole('button', { name, exact: true }).last().click();
   }
 
-  /** Goes on in the wizard; the page is there when its heading is. */
+  /** Clicks Next and waits for the next wizard page's heading. */
   async next(heading: string | RegExp): Promise<void> {
     await this.press('Next >');
     await this.page.getByRole('heading', { name: heading }).waitFor();
   }
 
-  /** Writes into the topmost field of this label. */
+  /** Fills the topmost field with this label. */
   async write(label: string, text: string): Promise<void> {
     const field = this.page.getByLabel(label, { exact: true }).and(this.page.locator('input, textarea'));
-    // A sheet keeps the pages behind its other tabs in the document.
+    // A property sheet keeps its inactive tab pages in the DOM.
     await field.filter({ visible: true }).last().fill(text);
   }
 
-  /** Types an address into the field of four parts. */
+  /** Types an IP address into a four-octet field. */
   async address(label: string, address: string): Promise<void> {
     const field = this.page.getByRole('group', { name: label, exact: true }).last();
     await field.getByRole('textbox').first().click();
     await this.page.keyboard.type(address);
   }
 
-  /** Chooses from a drop-down list. */
+  /** Selects an option from a drop-down list. */
   async choose(label: string, option: string): Promise<void> {
     await this.page.getByRole('button', { name: label }).last().click();
     await this.page.getByRole('option', { name: option, exact: true }).click();
   }
 
-  /** A line of a list. */
+  /** Locates a list row by name. */
   row(name: string): Locator {
     return this.page.getByRole('row', { name }).last();
   }
 
-  /** The context menu of a line. */
+  /** Opens a row's context menu. */
   async menuOf(row: Locator): Promise<void> {
     await row.click({ button: 'right' });
     await this.page.getByRole('menu').waitFor();
   }
 
-  /** Shows a page of a property sheet. */
+  /** Selects a property sheet tab. */
   async tab(name: string): Promise<void> {
     await this.page.getByRole('tab', { name, exact: true }).last().click();
   }
 
-  /** Lets time pass to the next events until nothing more is expected, then stops it. */
+  /** Runs at 60× until all pending work is done, then pauses. */
   async passTime(): Promise<void> {
-    await this.page.getByRole('radio', { name: '60 times' }).click();
+    await this.page.getByRole('radio', { name: '60×' }).click();
     await this.page.getByRole('button', { name: 'Skip ahead until done' }).waitFor({ state: 'detached' });
     await this.page.getByRole('radio', { name: 'Pause' }).click();
   }
 
-  /** Lets simulated time run fast until something shows, then stops it again. */
+  /** Runs at 60× until an element appears, then pauses. */
   async passTimeUntil(shown: Locator): Promise<void> {
-    await this.page.getByRole('radio', { name: '60 times' }).click();
+    await this.page.getByRole('radio', { name: '60×' }).click();
     await shown.waitFor();
     await this.page.getByRole('radio', { name: 'Pause' }).click();
   }
 
-  /** Closes what is open on top. */
+  /** Closes the topmost menu or dialog. */
   async escape(): Promise<void> {
     await this.page.keyboard.press('Escape');
   }

@@ -4,9 +4,12 @@ import { workerBrowser } from '../browser.ts';
 import { lookAt } from './looker.ts';
 import type { Walk } from './walks/walk.ts';
 
-/** Declares a test for each walk: every screen that it comes to, at every size and in every language, is without fault. */
+/**
+ * Defines one test per tour. Each checks the tour's screens for layout and accessibility problems across
+ * sizes and languages.
+ */
 export function lookAtScreens(walks: readonly Walk[]): void {
-  describe('screens at every size and in every language', () => {
+  describe('screen layout and accessibility across sizes and languages', () => {
     let browser: Browser;
     beforeAll(async () => {
       browser = await workerBrowser();

@@ -8,20 +8,20 @@ import { layoutProblems } from '../layout.ts';
 
 type Size = keyof typeof VIEWPORTS;
 
-/** Where pictures of everything that was looked at go, for people who want to see it; empty = none. */
+/** The folder for screenshots of the checked screens. If empty, no screenshots are taken. */
 const pictures = process.env['CLUSTER_ROOM_PICTURES'] ?? '';
 
-/** One way to see a screen. */
 interface View {
   readonly language: LanguageId;
   readonly size: Size;
 }
 
 /**
- * The views in which something is tight. Pseudo text is as long as the longest language, with its longest words, so what
- * holds it holds them all. A part of the page, such as the screen of a server, has more room on a laptop than on a small
- * window; a whole page has an arrangement of its own there, and is looked at in a real language besides. A look ends as the
- * screen is worked with: large and in English.
+ * Returns the size and language combinations most likely to overflow. Pseudo-localized text is as long as the
+ * longest translation, so a layout that fits it fits every language. A part of the page, such as a server
+ * screen, only gains space at laptop size. A whole page has a different layout at that size, so it is also
+ * checked there with pseudo-localized and German text. English at laptop size comes last because the tour
+ * continues in that view.
  */
 function tightViews(isPart: boolean): readonly View[] {
   const pseudo: readonly View[] = [
@@ -32,18 +32,21 @@ function tightViews(isPart: boolean): readonly View[] {
   return [...pseudo, ...laptop.map((language) => ({ language, size: 'laptop' }) as const)];
 }
 
-/** To axe words are words: it is asked once for the largest window and once for the smallest, where some things are made of other elements. */
+/**
+ * Language does not affect axe, so it runs once at the largest size and once at the smallest, where some
+ * markup differs.
+ */
 function isForAxe({ language, size }: View): boolean {
   return language === 'en' || (language === 'pseudo' && size === 'phone');
 }
 
-/** What a change of size or language sets in motion has come to rest after this long. */
+/** The maximum time for the layout to settle after a size or language change. */
 const SETTLED_MS = 2500;
 
 /**
- * Looks at a screen in every view that is tight and returns what is wrong with it, one line a fault. Size and language are
- * changed in place, so that a state that took some clicks to reach is reached once. `part` is what there is to look at
- * when the rest of the page is the same as on another screen.
+ * Checks a screen in each worst-case view and returns one line per problem. The size and language change in
+ * place, so the screen only has to be opened once. Pass a selector as `part` if another screen already covers
+ * the rest of the page.
  */
 export async function lookAt(page: Page, screen: string, part?: string): Promise<readonly string[]> {
   const problems: string[] = [];
@@ -68,7 +71,10 @@ async function waitForLayout(page: Page): Promise<void> {
   await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
 }
 
-/** The problems that do not pass: the console of a question opens and closes its menus when it is drawn anew. */
+/**
+ * Returns only the problems that persist. An exam question's console briefly opens its menus when it
+ * rerenders.
+ */
 async function lasting(page: Page, find: () => Promise<readonly string[]>): Promise<readonly string[]> {
   const end = Date.now() + SETTLED_MS;
   let problems = await find();
@@ -79,7 +85,10 @@ async function lasting(page: Page, find: () => Promise<readonly string[]>): Prom
   return problems;
 }
 
-/** Changes the language of the page in place, as another tab of the game would; the plan stays as it is. */
+/**
+ * Changes the language without a reload, as another tab would. The "Names and addresses" panel keeps its open
+ * state.
+ */
 export async function speak(page: Page, language: LanguageId): Promise<void> {
   const settings = JSON.stringify({ version: 1, language });
   await page.evaluate(`(async () => {

@@ -7,7 +7,7 @@ const SEED = 7;
 
 let played: Session | null = null;
 
-/** The whole level as its reference plays it; every other state is a fork of it. */
+/** Returns the cached reference run of level 01, from which other states are derived. */
 function reference(): Session {
   if (played !== null) return played;
   const level = levelOne();
@@ -17,7 +17,7 @@ function reference(): Session {
   return session;
 }
 
-/** The moment at which the reference gives a command for the first time, without that command. */
+/** Plays the level 01 reference solution and stops just before the first matching command. */
 export function before(isMeant: (command: Command) => boolean): Session {
   const session = createSession({ level: levelOne(), seed: SEED });
   for (const { at, command, actor } of reference().log()) {
@@ -25,10 +25,12 @@ export function before(isMeant: (command: Command) => boolean): Session {
     if (isMeant(command)) return session;
     session.submit(command, actor);
   }
-  throw new Error('The reference gives no such command');
+  throw new Error('The reference solution has no matching command');
 }
 
-/** The same with the second server on, which the reference only needs later. */
+/**
+ * Like `sessionBeforeCommand`, but also starts NODE2, which the reference solution does not need until later.
+ */
 export function bothServersBefore(isMeant: (command: Command) => boolean): Session {
   const session = before(isMeant);
   session.submit({ type: 'pressPowerButton', device: 'NODE2' });
@@ -36,7 +38,7 @@ export function bothServersBefore(isMeant: (command: Command) => boolean): Sessi
   return session;
 }
 
-/** Level 08 up to the step in which its second server joins the domain (L-46). */
+/** Level 08 just before the second server joins the domain (L-46). */
 export function withStranger(): Session {
   const level = levelCalled('08-before-the-cluster');
   const { reference: script } = level;
@@ -46,7 +48,7 @@ export function withStranger(): Session {
   return session;
 }
 
-/** Level 19 as the trainee finds it, with the server away for a moment: who comes by which way, and what still waits. */
+/** Level 19 one minute after EVS1 is taken offline, which shows the effect on each client type. */
 export function waysShut(): Session {
   const level = levelCalled('19-four-ways-in');
   const session = createSession({ level, seed: SEED });
@@ -56,7 +58,7 @@ export function waysShut(): Session {
   return session;
 }
 
-/** Level 20 with the addresses of both front-end servers set and nothing that joins them. */
+/** Level 20 with IP addresses on both front-end servers but no NLB cluster. */
 export function frontEnds(): Session {
   const level = levelCalled('20-glass-doors');
   const session = createSession({ level, seed: SEED });
@@ -74,14 +76,14 @@ export function lastOneOut(): Session {
   return session;
 }
 
-/** Level 24 as it begins: nodes and virtual server of Exchange 2000 (E-77). */
+/** The start of level 24, where the nodes and virtual server run Exchange 2000 (E-77). */
 export function oldServer(): Session {
   const session = createSession({ level: levelCalled('24-one-node-at-a-time'), seed: SEED });
   session.advanceTo(ms(minutes(1)));
   return session;
 }
 
-/** Level 12 as it begins: two virtual servers, one of them full. */
+/** The start of level 12, where one of the two virtual servers is full. */
 export function fullServer(): Session {
   const level = levelCalled('12-room-for-everyone');
   const session = createSession({ level, seed: SEED });
@@ -89,7 +91,9 @@ export function fullServer(): Session {
   return session;
 }
 
-/** Level 09 with its first server on and the array for the LAN beside it, one network card more to reach it by (T-18). */
+/**
+ * Level 09 with NODE1 running and connected to an iSCSI array through an additional network adapter (T-18).
+ */
 export function arrayOnTheLan(): Session {
   const session = createSession({ level: levelCalled('09-from-the-catalogue'), seed: SEED });
   const plug = (cableKind: 'power' | 'lan', from: PortId, to: PortId): Command => ({
@@ -116,7 +120,10 @@ export function arrayOnTheLan(): Session {
   return session;
 }
 
-/** Level 10 with its servers switched on: Windows Setup waits on both, or has worked on NODE1 for so long (L-1 to L-4). */
+/**
+ * Level 10 with Windows Setup waiting on both servers, or running on NODE1 for `installingForMs` (L-1 to
+ * L-4).
+ */
 export function bareServers(installingForMs?: number): Session {
   const level = levelCalled('10-first-installation');
   const session = createSession({ level, seed: SEED });
@@ -126,15 +133,18 @@ export function bareServers(installingForMs?: number): Session {
   return session;
 }
 
-/** Some time after the first event of a kind; negative for before it. */
+/**
+ * Forks the level 01 reference run `afterMs` after the first event of this type. A negative value forks
+ * before it.
+ */
 export function around(type: DomainEvent['type'], afterMs: number): Session {
   const session = reference();
   const event = session.frame().world.events.find((one) => one.type === type);
-  if (event === undefined) throw new Error(`The reference has no ${type}`);
+  if (event === undefined) throw new Error(`The reference run has no ${type} event`);
   return session.fork(ms(event.at + afterMs));
 }
 
-/** The built cluster with a service of its own whose settings in the registry go along with it. */
+/** The completed cluster with a Generic Service resource that has a registry checkpoint. */
 export function withGenericService(): Session {
   const session = around('fault.struck', -1000);
   const key = 'Software\\Vendor\\Archive';
@@ -160,7 +170,7 @@ export function withGenericService(): Session {
   return session;
 }
 
-/** The power is lost while the other node is switched off: nobody has mail, and people ring. */
+/** The active node loses power while the other node is off, causing a total outage and support calls. */
 export function outage(): Session {
   const session = around('fault.struck', -1000);
   session.submit({ type: 'holdPowerButton', device: 'NODE2' });
@@ -168,34 +178,34 @@ export function outage(): Session {
   return session;
 }
 
-/** The reference to its end: won, with a medal. */
+/** The completed reference run, which earns a medal. */
 export function won(): Session {
   return reference();
 }
 
-/** A level played by its solution until two seconds before it is won. */
+/** Plays a level's reference solution until two seconds before completion. */
 export function almostWon(levelId: string): Session {
   const level = levelCalled(levelId);
   const session = createSession({ level, seed: SEED });
   runScript(session, level.reference, level.horizonMs);
   const { world } = session.frame();
-  if (world.goal.outcome !== 'won') throw new Error(`${levelId} is not won by its solution`);
+  if (world.goal.outcome !== 'won') throw new Error(`The reference solution does not complete ${levelId}`);
   return session.fork(ms(world.now - 2000));
 }
 
-/** Nothing done until the time was up. */
+/** A run that reached the time limit without any commands. */
 export function lost(): Session {
   const session = createSession({ level: levelOne(), seed: SEED });
   session.advanceTo(ms(hours(8)));
   return session;
 }
 
-/** What the file of a run holds, as `Save as file` writes it. */
+/** Returns the contents of the session's exported save file. */
 export function fileOf(session: Session): SaveFile {
   return session.save();
 }
 
-/** Level 18 just before its solution gives a command of this kind to NODE1 for the first time. */
+/** Level 18 just before its reference solution first issues a command of this type. */
 export function recoveryBefore(type: Command['type']): Session {
   const level = levelCalled('18-back-from-the-floppy');
   const whole = createSession({ level, seed: SEED });
@@ -206,10 +216,10 @@ export function recoveryBefore(type: Command['type']): Session {
     if (command.type === type) return session;
     session.submit(command, actor);
   }
-  throw new Error(`The reference gives no ${type}`);
+  throw new Error(`The reference solution has no ${type} command`);
 }
 
-/** The cluster of four nodes after these commands, three minutes each. */
+/** Runs the commands on the four-node cluster, advancing three minutes after each. */
 function fourNodesAfter(commands: readonly Command[]): Session {
   const session = createSession({ level: levelCalled('07-three-and-one'), seed: SEED });
   for (const command of commands) {
@@ -225,10 +235,13 @@ const evicted = (node: string): readonly Command[] => [
   { type: 'evictNode', node },
 ];
 
-/** Three nodes were evicted. */
+/** The four-node cluster after three nodes are evicted. */
 export const lastNodeStanding = () => fourNodesAfter(['NODE4', 'NODE3', 'NODE2'].flatMap(evicted));
 
-/** NODE1 alone is well: NODE2 was evicted and has no way to the storage, the service of NODE3 is stopped, NODE4 is off. */
+/**
+ * Only NODE1 is healthy. NODE2 is evicted and has no storage path, the Cluster service on NODE3 is stopped,
+ * and NODE4 is off.
+ */
 export const brokenCluster = () =>
   fourNodesAfter([
     ...evicted('NODE2'),

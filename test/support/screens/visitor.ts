@@ -3,10 +3,13 @@ import type { Browser, Page } from 'playwright-core';
 import type { SaveFile, Session } from '#session';
 import { newPage } from '../browser.ts';
 
-/** The level that all screens are shown with. */
+/** The default level for screen tests. */
 export const LEVEL = '01-first-cluster';
 
-/** Opens the game anew, with nothing kept, at an address such as `#/course`. Nothing moves, so that pictures can be compared. */
+/**
+ * Opens the game with empty storage at a route such as `#/course`. Motion is reduced so that screenshots are
+ * comparable.
+ */
 export async function visit(browser: Browser, baseUrl: string, hash = '#/'): Promise<Page> {
   const page = await newPage(browser, { reducedMotion: true });
   await page.goto(`${baseUrl}${hash}`);
@@ -14,13 +17,13 @@ export async function visit(browser: Browser, baseUrl: string, hash = '#/'): Pro
   return page;
 }
 
-/** Loads the page anew at an address, as a link from outside does. */
+/** Opens a route with a full page load, as an external link would. */
 export async function goAnew(page: Page, baseUrl: string, hash: string): Promise<void> {
   await page.goto('about:blank');
   await page.goto(`${baseUrl}${hash}`);
 }
 
-/** Brings a run in by *Import a file* and waits for the screen that it leads to. */
+/** Imports a run and waits for the rack room or the debrief. */
 export async function importRun(page: Page, session: Session): Promise<void> {
   await importText(page, JSON.stringify(session.save()));
   const ended = session.frame().world.goal.outcome !== 'running';
@@ -29,12 +32,14 @@ export async function importRun(page: Page, session: Session): Promise<void> {
   else await page.getByRole('radiogroup').waitFor();
 }
 
-/** Keeps the room from being drawn, which costs more than all else on the page and shows nothing of what lies over it. */
+/**
+ * Blocks the rack room scene. Rendering it is the page's main cost and does not affect the panels above it.
+ */
 export async function leaveRoomUndrawn(page: Page): Promise<void> {
   await page.route('**/scene*.js', (route) => route.abort());
 }
 
-/** What *Export this run* writes. */
+/** Exports the run from the game menu and returns the save file. */
 export async function exportRun(page: Page): Promise<SaveFile> {
   await page.getByRole('button', { name: '☰ Menu' }).click();
   const download = page.waitForEvent('download');
@@ -42,13 +47,13 @@ export async function exportRun(page: Page): Promise<SaveFile> {
   return JSON.parse(readFileSync(await (await download).path(), 'utf8')) as SaveFile;
 }
 
-/** Gives a file to *Import a file*. */
+/** Imports `text` as a save file. */
 export async function importText(page: Page, text: string): Promise<void> {
   const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) };
   await page.locator('input[type=file][accept*=json]').setInputFiles(file);
 }
 
-/** Puts a value into the browser's store, as an earlier visit would have left it. The page has to be loaded anew to see it. */
+/** Writes a value to IndexedDB to simulate an earlier visit. Reload the page for it to take effect. */
 export async function leaveBehind(page: Page, key: string, value: unknown): Promise<void> {
   await page.evaluate(`new Promise((done, fail) => {
     const open = indexedDB.open('cluster-room');
@@ -62,7 +67,7 @@ export async function leaveBehind(page: Page, key: string, value: unknown): Prom
   })`);
 }
 
-/** Waits until the browser's store holds the level's run with a command: a page that goes at once takes its last write with it. */
+/** Waits until the stored run contains a command. Leaving the page sooner could lose the last write. */
 export async function untilRunIsKept(page: Page): Promise<void> {
   const hasCommand = `new Promise((done) => {
     const open = indexedDB.open('cluster-room');
@@ -74,7 +79,7 @@ export async function untilRunIsKept(page: Page): Promise<void> {
   while (!(await page.evaluate(hasCommand))) await page.waitForTimeout(50);
 }
 
-/** What the store holds of a run of the level. */
+/** Creates the storage record for a run of the default level. */
 export function runRecord(save: unknown, outcome: 'running' | 'won' | 'lost' = 'running') {
   return { version: 1, levelId: LEVEL, save, outcome, hints: {}, updatedAt: 1 };
 }

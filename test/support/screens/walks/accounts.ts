@@ -6,8 +6,8 @@ import { atDesk, onPage, type Walk } from './walk.ts';
 const TOOLS = 'Administrative Tools';
 const built = () => around('fault.struck', -1000);
 
-/** Who administers a computer, and who has which right on it (L-47, L-48). */
-const rights = atDesk('Groups and rights of a node', built, 'NODE2', async (desk, look) => {
+/** Local administrators and user rights assignment (L-47, L-48). */
+const rights = atDesk('Local groups and user rights', built, 'NODE2', async (desk, look) => {
   const { page } = desk;
   await desk.start(TOOLS, 'Computer Management');
   await desk.row('Administrators').waitFor();
@@ -15,13 +15,13 @@ const rights = atDesk('Groups and rights of a node', built, 'NODE2', async (desk
   await desk.row('Administrators').dblclick();
   const sheet = page.getByRole('dialog', { name: 'Administrators Properties' });
   await sheet.getByRole('option', { name: 'Domain Admins' }).click();
-  await look('administrators of a computer');
+  await look('local administrators');
   await sheet.getByRole('button', { name: 'Add...' }).press('Enter');
   await page.getByRole('dialog', { name: 'Select Users or Groups' }).waitFor();
   await look('select users or groups');
   await page.keyboard.type('nobody');
   await page.keyboard.press('Enter');
-  await page.getByText('There is no such account').waitFor();
+  await page.getByText('The account was not found').waitFor();
   await look('no such account');
   await page.keyboard.press('Enter');
   await page.getByRole('combobox').fill('corp\\schema admins');
@@ -37,12 +37,12 @@ const rights = atDesk('Groups and rights of a node', built, 'NODE2', async (desk
   const right = page.getByRole('dialog', { name: 'Log on as a service Properties' });
   await right.getByRole('option').first().click();
   await right.getByRole('button', { name: 'Remove' }).press('Enter');
-  await right.getByText('Nobody').waitFor();
-  await look('nobody has the right');
+  await right.getByText('No members').waitFor();
+  await look('unassigned user right');
   await desk.press('Cancel');
 });
 
-/** Roles in Exchange: the wizard forward, back and away again (E-35). */
+/** Steps through the Exchange Administration Delegation Wizard, goes back and cancels (E-35). */
 const delegation = atDesk('Exchange Administration Delegation', built, 'NODE1', async (desk, look) => {
   const { page } = desk;
   await desk.start(TOOLS, 'Active Directory Users and Computers');
@@ -71,7 +71,7 @@ const delegation = atDesk('Exchange Administration Delegation', built, 'NODE1', 
   await page.getByRole('heading', { name: 'Users or Groups' }).waitFor({ state: 'detached' });
 });
 
-/** Log Off and Log On to Windows, by keyboard from the welcome on. */
+/** Logs off, then logs on from the welcome screen with the keyboard. */
 const logon = onPage('Logging on', async (page, look) => {
   await importRun(page, built());
   const desk = new Desk(page);
@@ -98,8 +98,8 @@ const logon = onPage('Logging on', async (page, look) => {
   await page.getByRole('button', { name: 'Start', exact: true }).waitFor();
 });
 
-/** ForestPrep asks whom it gives the first role (E-35, E-39b). */
-const forest = onPage('The first Exchange administrator', async (page, look) => {
+/** ForestPrep prompts for the first Exchange administrator account (E-35, E-39b). */
+const forest = onPage('Exchange administrator account', async (page, look) => {
   await importRun(page, withStranger());
   const desk = new Desk(page);
   await desk.screenOf('NODE1');
@@ -113,5 +113,5 @@ const forest = onPage('The first Exchange administrator', async (page, look) => 
   await look('setup, administrator account', '.kvm-panel, .c-popover');
 });
 
-/** Accounts: who is logged on, and what they may do. */
+/** Tours of the logon, group membership and permission screens. */
 export const accountWalks: readonly Walk[] = [rights, delegation, logon, forest];

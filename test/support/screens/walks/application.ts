@@ -3,7 +3,7 @@ import { before } from '../saves.ts';
 import { openCluster } from './cluster.ts';
 import { atDesk, type Walk } from './walk.ts';
 
-/** Opens a category of Advanced Properties and looks at each page of its sheet. */
+/** Opens an Advanced Properties category and checks each tab. */
 async function advanced(
   desk: Desk,
   look: (screen: string) => Promise<void>,
@@ -19,7 +19,10 @@ async function advanced(
   await desk.press('OK');
 }
 
-/** Cluster Application, through every page that it has for a service; the pages of other types are those of New Resource. */
+/**
+ * Covers every Cluster Application Wizard page for a service. Other resource types reuse the New Resource
+ * pages.
+ */
 const configuring = atDesk(
   'Cluster Application',
   () => before(({ type }) => type === 'createGroup'),
@@ -40,7 +43,7 @@ const configuring = atDesk(
     await desk.next('Virtual Server Access Information');
     await desk.write('Network name', 'NODE1');
     await desk.address('IP address', '10.1.0.77');
-    await look('application access, refused');
+    await look('application access, rejected');
     await desk.write('Network name', 'PRINT');
     await desk.next('Advanced Properties for the Virtual Server');
     await look('application advanced');
@@ -48,7 +51,7 @@ const configuring = atDesk(
     await advanced(desk, look, 'IP Address Resource', ['General', 'Parameters']);
     await advanced(desk, look, 'Network Name Resource', ['Parameters']);
     await desk.next('Create Application Cluster Resource');
-    await look('application wanted');
+    await look('application, create resource');
     await desk.next('Application Resource Type');
     await look('application type');
     await desk.choose('Resource type', 'Generic Service');
@@ -72,5 +75,5 @@ const configuring = atDesk(
   },
 );
 
-/** The wizards that make groups and resources at once. */
+/** Tours of the Cluster Application Wizard. */
 export const applicationWalks: readonly Walk[] = [configuring];

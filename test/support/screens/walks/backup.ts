@@ -3,7 +3,7 @@ import { atDesk, type Walk } from './walk.ts';
 
 const ASR = 'Automated System Recovery Wizard';
 
-/** Backup from its first window to the label of the floppy. */
+/** Runs Backup from the welcome page to the prompt to label the floppy disk. */
 const backingUp = atDesk(
   'Backup',
   () => recoveryBefore('backUpNode'),
@@ -21,13 +21,13 @@ const backingUp = atDesk(
     await page.getByRole('button', { name: ASR }).waitFor();
     await look('backup, welcome');
     await desk.tab('Backup');
-    await look('backup, tab backup');
+    await look('backup tab');
     await desk.tab('Welcome');
     await desk.press(ASR);
     await page.getByRole('heading', { name: /Welcome to the Automated/ }).waitFor();
     await desk.next('Backup Destination');
     await page.getByText('File', { exact: true }).click();
-    await page.getByText('the backup dies with it').waitFor();
+    await page.getByText('you will also lose the backup').waitFor();
     await look('asr destination, on the system disk');
     await page.getByText('Tape', { exact: true }).click();
     await desk.next('Completing');
@@ -36,7 +36,7 @@ const backingUp = atDesk(
     await page.getByRole('progressbar', { name: 'Progress' }).waitFor();
     await look('backup progress');
     await desk.press('Skip ahead until done');
-    await page.getByText('Insert a blank').waitFor();
+    await page.getByText('insert a blank').waitFor();
     await desk.press('OK');
     await page.getByText('Remove the floppy').waitFor();
     await look('label the floppy');
@@ -47,9 +47,9 @@ const backingUp = atDesk(
   },
 );
 
-/** A server without a system, from the CD to the work of the recovery. */
+/** Boots a server with no operating system from CD and starts Automated System Recovery. */
 const recovering = atDesk(
-  'Windows Setup',
+  'Automated System Recovery',
   () => recoveryBefore('restoreNode'),
   'NODE1',
   async (desk, look) => {
@@ -59,7 +59,7 @@ const recovering = atDesk(
     await desk.press('ENTER=Boot from CD');
     await look('setup welcome');
     await desk.press('ENTER=Set up Windows');
-    await look('setup, windows alone');
+    await look('setup, clean installation');
     await desk.press('F3=Back');
     await page.keyboard.press('F2');
     await page.getByRole('radio', { name: /NODE1|Tape/ }).waitFor();
@@ -68,12 +68,11 @@ const recovering = atDesk(
     await page.keyboard.press('Enter');
     await page.getByText('Select the backup').waitFor();
     await page.getByRole('radio', { name: /NODE1|Tape/ }).check();
-    await look('setup, medium');
+    await look('setup, backup media');
     await page.keyboard.press('Enter');
     await page.getByRole('progressbar', { name: 'Progress' }).waitFor();
-    await look('recovery at work');
+    await look('recovery in progress');
   },
 );
 
-/** Backup and what it is good for. */
 export const backupWalks: readonly Walk[] = [backingUp, recovering];

@@ -8,7 +8,7 @@ const open = async (desk: Desk) => {
   await desk.page.getByRole('grid', { name: 'Hosts' }).waitFor();
 };
 
-/** A new load-balanced cluster through all pages, its second host, its properties. */
+/** Creates an NLB cluster, then opens the host and cluster properties. */
 const balancing = atDesk(
   'Network Load Balancing Manager',
   (): Session => frontEnds(),
@@ -59,10 +59,10 @@ const balancing = atDesk(
     await look('nlb control ports');
     await desk.press('Close');
     await desk.pick('Cluster', 'Control Hosts', 'Query');
-    await page.getByText(/^WEB1 answers: /).waitFor();
-    await look('nlb, what a host has answered');
+    await page.getByText(/^Status of WEB1: /).waitFor();
+    await look('nlb query result');
     await desk.pick('Cluster', 'Control Ports...');
-    await look('nlb control ports of the cluster');
+    await look('nlb cluster control ports');
     await desk.press('Close');
     await desk.menuOf(page.getByRole('row', { name: /mail.corp.example/ }));
     await look('nlb, cluster menu');
@@ -73,7 +73,7 @@ const balancing = atDesk(
     await desk.press('Add...');
     await desk.address('IP address:', '10.1.0.60');
     await page.keyboard.press('Tab');
-    await look('nlb further address');
+    await look('nlb additional address');
     await desk.press('Add');
     await desk.tab('Port Rules');
     await look('nlb properties, port rules');
@@ -81,5 +81,4 @@ const balancing = atDesk(
   },
 );
 
-/** Network Load Balancing. */
 export const balancingWalks: readonly Walk[] = [balancing];

@@ -5,18 +5,21 @@ import { atDesk, type Walk } from './walk.ts';
 const TOOLS = 'Administrative Tools';
 const CLUADMIN = 'Cluster Administrator';
 
-/** Cluster Administrator, connected to the cluster of the server that it runs on. */
+/** Opens Cluster Administrator and connects to the local server's cluster. */
 export async function openCluster(desk: Desk): Promise<void> {
   await desk.start(TOOLS, CLUADMIN);
   await desk.press('OK');
   await desk.row('Groups').waitFor();
 }
 
-/** Goes on to the analysis and waits for its end. */
+/** Starts the configuration analysis and waits for it to finish. */
 async function analyse(desk: Desk): Promise<void> {
   await desk.next('Analyzing Configuration');
   const { page } = desk;
-  await page.getByText('Everything checked fits').or(page.getByText('There are warnings')).waitFor();
+  await page
+    .getByText('All checks passed')
+    .or(page.getByText('The analysis completed with warnings'))
+    .waitFor();
 }
 
 /** New Server Cluster, from Open Connection to the finished cluster. */
@@ -81,7 +84,7 @@ const creating = atDesk(
   },
 );
 
-/** Add Nodes, with a computer that is there and with a warning. */
+/** Adds an available computer with the Add Nodes Wizard, including an analysis warning. */
 const adding = atDesk(
   'Add Nodes',
   () => before(({ type }) => type === 'addNode'),
@@ -113,7 +116,7 @@ const adding = atDesk(
   },
 );
 
-/** New Group and New Resource with the pages of each type of resource that has some. */
+/** Covers New Group and New Resource, including the type-specific parameter pages. */
 const resources = atDesk(
   'New Group, New Resource',
   () => before((command) => command.type === 'createResource' && command.resource === 'EVS1 Network Name'),
@@ -168,7 +171,7 @@ const resources = atDesk(
     await desk.press('Add...');
     await desk.write('Root registry key', 'Software\\Archive');
     await desk.press('OK');
-    await look('new resource registry replication, refused');
+    await look('new resource registry replication, rejected');
     await desk.press('Cancel');
     await begin('File Share', 'Public');
     await desk.next('Possible Owners');
@@ -177,18 +180,18 @@ const resources = atDesk(
     await desk.page.getByText('Allow this number of users').click();
     await desk.write('Users', '20');
     for (const label of ['Share name', 'Path', 'Comment', 'Share name']) await desk.write(label, 'Public');
-    await look('new resource file share, refused');
+    await look('new resource file share, rejected');
     await desk.press('Cancel');
     await desk.menuOf(desk.row('EVS1 IP Address'));
     await look('resource menu');
     await desk.pick('Delete');
     await desk.page.getByRole('alertdialog').waitFor();
-    await look('question, delete');
+    await look('confirmation, delete');
     await desk.press('No');
   },
 );
 
-/** The pages of the Exchange System Attendant, which makes the virtual server. */
+/** Covers the pages for the System Attendant resource, which creates the virtual server. */
 const attendant = atDesk(
   'System Attendant',
   () =>
@@ -208,7 +211,7 @@ const attendant = atDesk(
       await desk.page.getByRole('option', { name }).first().click();
       await desk.press('Add ->');
     }
-    await look('new resource dependencies, chosen');
+    await look('new resource dependencies, selected');
     for (const page of ['Exchange Administrative Group', 'Exchange Routing Group', 'Data Directory']) {
       await desk.next(page);
       await look(`new resource ${page}`);
@@ -228,7 +231,7 @@ const SHEETS: readonly (readonly [path: readonly string[], object: string, tabs:
   [['EVS1'], 'EVS1 System Attendant', ['Parameters']],
 ];
 
-/** Every property sheet, page by page, and the menus of the objects. */
+/** Covers the tabs of the cluster, group and resource property sheets. */
 const sheets = atDesk(
   'Property sheets',
   () => around('fault.struck', -1000),
@@ -255,9 +258,9 @@ const sheets = atDesk(
   },
 );
 
-/** Property sheets of what lies below Cluster Configuration. */
+/** Covers registry replication and the property sheets under Cluster Configuration. */
 const configuration = atDesk(
-  'Sheets of the configuration',
+  'Cluster Configuration property sheets',
   withGenericService,
   'NODE2',
   async (desk, look) => {
@@ -290,10 +293,10 @@ const configuration = atDesk(
   },
 );
 
-/** Menus of the objects, what is asked before harm is done, and what is said when the connection is lost. */
+/** Covers the context menus and the lost connection message. */
 const questions = atDesk(
-  'Menus and questions',
-  // Long before the failure: time is to run fast while the service stops.
+  'Context menus and lost connection',
+  // Start well before the failure, which would reset the speed while the service is stopping.
   () => around('fault.struck', -300_000),
   'NODE2',
   async (desk, look) => {
@@ -317,11 +320,11 @@ const questions = atDesk(
   },
 );
 
-const darkness = atDesk('A dark screen', outage, 'NODE1', async (_desk, look) => {
+const darkness = atDesk('Server without power', outage, 'NODE1', async (_desk, look) => {
   await look('screen without power');
 });
 
-/** Cluster Administrator. */
+/** Tours of Cluster Administrator. */
 export const clusterWalks: readonly Walk[] = [
   creating,
   adding,

@@ -2,12 +2,12 @@ import { before, lastOneOut } from '../saves.ts';
 import { atDesk, type Walk } from './walk.ts';
 
 const cutOff = atDesk(
-  'Without a network',
+  'No network connection',
   () => before(({ type }) => type === 'configureConnection'),
   'NODE1',
   async (desk, look) => {
     await desk.start('Administrative Tools', 'Active Directory Users and Computers');
-    await desk.page.getByText('The directory cannot be reached').waitFor();
+    await desk.page.getByText('A domain controller for corp.example could not be contacted').waitFor();
     await look('users and computers, unreachable');
     await desk.press('Close Active Directory Users and Computers');
     await desk.start('Exchange CD', 'Setup');
@@ -44,14 +44,14 @@ const components = atDesk(
     await page.keyboard.press('Space');
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'Configuring Components' }).waitFor();
-    await look('windows components, at work');
+    await look('windows components, in progress');
     await desk.passTime();
     await page.getByRole('heading', { name: /Completing/ }).waitFor();
     await look('windows components, completing');
     await desk.press('Finish');
     await desk.start('Control Panel', 'Add or Remove Programs');
-    await page.getByText('All components of this list').waitFor();
-    await look('windows components, all there');
+    await page.getByText('All listed components are already installed').waitFor();
+    await look('windows components, all installed');
   },
 );
 
@@ -75,7 +75,7 @@ const forestPrep = atDesk(
     await desk.next('Component Progress');
     await look('setup progress, ForestPrep');
     await desk.passTime();
-    await page.getByText('The forest is prepared for Exchange.').waitFor();
+    await page.getByText('The forest has been prepared for Exchange.').waitFor();
     await look('setup completion, ForestPrep');
   },
 );
@@ -89,7 +89,7 @@ const setup = atDesk(
     await desk.page.getByRole('heading', { name: /Welcome to the Exchange/ }).waitFor();
     await look('setup welcome');
     await desk.next('License Agreement');
-    await look('setup licence');
+    await look('setup license');
     await desk.page.getByText('I agree').click();
     await desk.next('Component Selection');
     await look('setup components');
@@ -108,14 +108,14 @@ const setup = atDesk(
   },
 );
 
-const removal = atDesk('Removing', lastOneOut, 'NODE3', async (desk, look) => {
+const removal = atDesk('Exchange removal', lastOneOut, 'NODE3', async (desk, look) => {
   const { page } = desk;
   await desk.start('Administrative Tools', 'Cluster Administrator');
   await desk.press('OK');
   await page.getByRole('row', { name: 'Resources', exact: true }).first().click();
   await desk.menuOf(desk.row('EVS3 System Attendant'));
   await desk.pick('Remove Exchange Virtual Server');
-  await page.getByText(/leaves Active Directory/).waitFor();
+  await page.getByText(/remove the Exchange Virtual Server .* from Active Directory/).waitFor();
   await look('remove Exchange virtual server');
   await desk.press('Yes');
   await desk.press('Close Cluster Administrator - [MAILCLUS]');
@@ -130,5 +130,5 @@ const removal = atDesk('Removing', lastOneOut, 'NODE3', async (desk, look) => {
   await look('setup checks, Remove');
 });
 
-/** Exchange Setup, and what it wants to find on a computer. */
+/** Tours of Exchange Setup and its prerequisites. */
 export const exchangeWalks: readonly Walk[] = [cutOff, components, forestPrep, setup, removal];

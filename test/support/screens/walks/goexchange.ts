@@ -2,7 +2,7 @@ import { hours, minutes } from '#kernel';
 import { monthly, oneLicence, withJob } from '../../one-licence.ts';
 import { atDesk, type Walk } from './walk.ts';
 
-/** NODE2 is off; NODE1 has maintained EVS1 and is in the middle of EVS2. */
+/** A session in which GOexchange on NODE1 has finished maintaining EVS1 and is working on EVS2. */
 const inTheNight = () =>
   oneLicence(
     ...withJob,
@@ -35,16 +35,16 @@ const atWork = atDesk('GOexchange Console', inTheNight, 'NODE1', async (desk, lo
   await desk.pick('Action', 'New Job...');
   await look('goexchange new job');
   await desk.press('OK');
-  await desk.pick('Action', 'Plan...');
+  await desk.pick('Action', 'Schedule...');
   await desk.write('Run time limit:', '23:00');
-  await look('goexchange plan dialog');
+  await look('goexchange schedule dialog');
   await desk.press('OK');
-  await go('Plan');
-  await look('goexchange plan');
+  await go('Schedule');
+  await look('goexchange schedule');
   await go('History');
   await desk.row('Monthly').dblclick();
   await look('goexchange report');
 });
 
-/** The installer and the console of GOexchange. */
+/** Tours of GOexchange Setup and the GOexchange Console. */
 export const goExchangeWalks: readonly Walk[] = [setup, atWork];

@@ -2,7 +2,7 @@ import { minutes } from '#kernel';
 import { bareServers } from '../saves.ts';
 import { atDesk, type Walk } from './walk.ts';
 
-/** Windows Setup on a bare server, by keyboard from page to page (L-1 to L-4). */
+/** Steps through Windows Setup on a new server with the keyboard (L-1 to L-4). */
 const setup = atDesk(
   'Windows Setup',
   () => bareServers(),
@@ -30,9 +30,9 @@ const setup = atDesk(
   },
 );
 
-/** The graphical part, in the middle of it. */
+/** Shows the graphical phase of Windows Setup in progress. */
 const installing = atDesk(
-  'Windows Setup, installing',
+  'Windows Setup progress',
   () => bareServers(minutes(17)),
   'NODE1',
   async (desk, look) => {
@@ -41,7 +41,7 @@ const installing = atDesk(
   },
 );
 
-/** On the new Windows: a service pack from its CD, and the clock (F-30, F-31). */
+/** Installs a service pack from CD and sets the clock on a new installation (F-30, F-31). */
 const servicing = atDesk(
   'Service pack and clock',
   () => bareServers(minutes(45)),
@@ -57,11 +57,10 @@ const servicing = atDesk(
     await look('service pack, progress');
     await desk.start('Control Panel', 'Date and Time');
     await desk.write('Time:', '23:61');
-    await look('date and time, no time');
+    await look('date and time, invalid time');
     await desk.write('Time:', '23:59:00');
-    await look('date and time, far off');
+    await look('date and time, clock skew');
   },
 );
 
-/** Before there is anything to prepare: Windows is installed. */
 export const installingWalks: readonly Walk[] = [setup, installing, servicing];

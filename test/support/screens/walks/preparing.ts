@@ -29,7 +29,7 @@ const connections = atDesk('Network Connections', bare, 'NODE1', async (desk, lo
   await desk.press('OK');
   await desk.tab('General');
   await desk.press('Properties');
-  await look('connection properties over its status');
+  await look('connection properties, opened from status');
   await page
     .getByRole('dialog', { name: 'Local Area Connection 2 Properties' })
     .getByRole('button', { name: 'Properties', exact: true })
@@ -56,12 +56,12 @@ const connections = atDesk('Network Connections', bare, 'NODE1', async (desk, lo
   await look('tcpip, number out of range');
 });
 
-/** An array on the LAN from its address to the logon that lasts (T-18), and a portal that nobody answers at. */
+/** Tries an unreachable target portal, then sets up a persistent logon to an iSCSI array (T-18). */
 const initiator = onPage('iSCSI Initiator', async (page, look) => {
   await importRun(page, arrayOnTheLan());
   await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
   await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
-  await page.getByText('initiator not logged on to NODE1').first().waitFor();
+  await page.getByText('NODE1: initiator not logged on').first().waitFor();
   await look('array with iSCSI ports');
   await page.keyboard.press('Escape');
   const desk = new Desk(page);
@@ -72,8 +72,8 @@ const initiator = onPage('iSCSI Initiator', async (page, look) => {
   await desk.press('Add...');
   await desk.address('IP address', '192.168.131.101');
   await desk.press('OK');
-  await page.getByText('no target portal answers').waitFor();
-  await look('target portal, no answer');
+  await page.getByText('could not connect to a target portal').waitFor();
+  await look('target portal, unreachable');
   await page.getByRole('alertdialog').getByRole('button', { name: 'OK' }).click();
   await desk.address('IP address', '192.168.130.101');
   await desk.press('OK');
@@ -90,7 +90,7 @@ const initiator = onPage('iSCSI Initiator', async (page, look) => {
   await look('persistent targets');
 });
 
-/** The order of the connections (W-37), by keyboard alone. */
+/** Changes the binding order with the keyboard (W-37). */
 const bindings = atDesk('Binding order', unclustered, 'NODE1', async (desk, look) => {
   const { page } = desk;
   await desk.start('Control Panel', 'Network Connections');
@@ -125,13 +125,13 @@ const disks = atDesk('Disk Management', bare, 'NODE1', async (desk, look) => {
   const { page } = desk;
   await desk.start(TOOLS, 'Disk Management');
   await page.getByRole('heading', { name: /Welcome to the Initialize/ }).waitFor();
-  await look('initialise welcome');
+  await look('initialize welcome');
   await desk.next('Select Disks to Initialize');
-  await look('initialise select');
+  await look('initialize select');
   await desk.next('Select Disks to Convert');
-  await look('initialise convert');
+  await look('initialize convert');
   await desk.next('Completing');
-  await look('initialise completing');
+  await look('initialize completing');
   await desk.press('Finish');
   await look('disk management, raw');
   await page.getByRole('option', { name: /^Disk 1.*Unallocated/ }).click({ button: 'right' });
@@ -160,10 +160,10 @@ const disks = atDesk('Disk Management', bare, 'NODE1', async (desk, look) => {
   await page.getByText('Mount in an empty NTFS folder').click();
   await desk.write('Folder:', 'C:\\Logs');
   await look('change letter, folder on the system disk');
-  await page.getByText('Remove the drive letter').click();
+  await page.getByText('Remove the drive letter', { exact: true }).click();
   await desk.press('OK');
   await page.getByRole('alertdialog').waitFor();
-  await look('remove letter, question');
+  await look('confirmation, remove letter');
   await desk.press('No');
   await desk.press('Cancel');
   await volume.click({ button: 'right' });
@@ -173,7 +173,7 @@ const disks = atDesk('Disk Management', bare, 'NODE1', async (desk, look) => {
   await look('disk management, volume');
 });
 
-/** A disk that becomes dynamic with its volume, loses that and becomes basic again (L-31). */
+/** Converts a disk to dynamic, deletes its volume and reverts it to basic (L-31). */
 const dynamic = atDesk('Dynamic disks', unclustered, 'NODE1', async (desk, look) => {
   const { page } = desk;
   await desk.start(TOOLS, 'Disk Management');
@@ -189,7 +189,7 @@ const dynamic = atDesk('Dynamic disks', unclustered, 'NODE1', async (desk, look)
   await disk.waitFor();
   await choose('Convert to Dynamic Disk...');
   await page.getByRole('alertdialog').waitFor();
-  await look('question, convert to dynamic');
+  await look('confirmation, convert to dynamic');
   await answer('Yes');
   await page.getByRole('option', { name: /^Disk 2 Dynamic.*Healthy/ }).waitFor();
   await look('disk management, dynamic');
@@ -198,7 +198,7 @@ const dynamic = atDesk('Dynamic disks', unclustered, 'NODE1', async (desk, look)
   await look('disk menu, dynamic');
   await desk.pick('Delete Volume...');
   await page.getByRole('alertdialog').waitFor();
-  await look('question, delete volume');
+  await look('confirmation, delete volume');
   await answer('Yes');
   await choose('New Volume...');
   await look('volume welcome');
@@ -207,17 +207,20 @@ const dynamic = atDesk('Dynamic disks', unclustered, 'NODE1', async (desk, look)
     await look(`volume ${heading}`);
   }
   await desk.press('Cancel');
-  // By keyboard alone: it is the last item of the menu, and Enter means yes.
+  // Use only the keyboard. Revert is the last menu item, and Enter confirms it.
   await disk.press('Shift+F10');
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
   await page.getByRole('alertdialog').waitFor();
-  await look('question, revert to basic');
+  await look('confirmation, revert to basic');
   await page.keyboard.press('Enter');
   await page.getByRole('option', { name: /^Disk 2 Basic.*Unallocated/ }).waitFor();
 });
 
-/** A computer that has yet to join the domain, from the refusal to its restart (L-46), by keyboard where it is about dialogs. */
+/**
+ * Joins a computer to the domain after a failed attempt, then restarts it (L-46). The dialogs are operated by
+ * keyboard.
+ */
 const joining = onPage('System Properties', async (page, look) => {
   await importRun(page, withStranger());
   const desk = new Desk(page);
@@ -225,7 +228,7 @@ const joining = onPage('System Properties', async (page, look) => {
   await desk.screenOf('NODE2');
   await desk.start(TOOLS, 'Active Directory Users and Computers');
   await page.getByText('is not a member of a domain').waitFor();
-  await see('users and computers, no member');
+  await see('users and computers, not in a domain');
   await desk.press('Close Active Directory Users and Computers');
   await desk.start('Control Panel', 'System');
   await page.getByRole('tab', { name: 'General' }).waitFor();
@@ -241,7 +244,7 @@ const joining = onPage('System Properties', async (page, look) => {
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.type('corp.exampel');
   await page.keyboard.press('Enter');
-  await page.getByText('There is no such domain').waitFor();
+  await page.getByText('The specified domain was not found').waitFor();
   await see('domain not found');
   await page.keyboard.press('Enter');
   await changes.getByRole('textbox', { name: 'Domain name:' }).fill('corp.example');
@@ -249,17 +252,17 @@ const joining = onPage('System Properties', async (page, look) => {
   await page.getByText('Welcome to the corp.example domain').waitFor();
   await see('welcome to the domain');
   await page.keyboard.press('Enter');
-  await page.getByText('You have to restart').waitFor();
-  await see('has to restart');
+  await page.getByText('You must restart').waitFor();
+  await see('restart required');
   await page.keyboard.press('Enter');
-  await page.getByText('The changes take effect').waitFor();
+  await page.getByText('The changes will take effect').waitFor();
   await see('system computer name, joined');
   await page.getByRole('button', { name: 'OK', exact: true }).press('Enter');
-  await page.getByText('Restart the computer now?').waitFor();
+  await page.getByText('Do you want to restart the computer now?').waitFor();
   await see('restart now');
   await page.keyboard.press('Enter');
   await page.getByText('Windows is shutting down').waitFor();
 });
 
-/** What prepares Windows for a cluster: connections, an array on the LAN, disks, domain. */
+/** Tours of the network, iSCSI, disk and domain settings that prepare Windows for clustering. */
 export const preparingWalks: readonly Walk[] = [connections, initiator, bindings, disks, dynamic, joining];

@@ -4,12 +4,12 @@ import { goAnew, importRun, LEVEL, leaveRoomUndrawn } from '../visitor.ts';
 import { parts, sight } from './parts.ts';
 import { onPage, type Walk } from './walk.ts';
 
-/** The button of a part of the room at the right. */
+/** Locates a button in the sidebar. */
 const side = (page: Page, name: string) => page.getByRole('complementary').getByRole('button', { name });
 
-/** The room as a new player finds it, with everything that opens from there. */
+/** Covers the initial rack room and the panels and dialogs that open from it. */
 const start = onPage(
-  'Room at the start',
+  'Initial rack room',
   async (page, look) => {
     await page.getByRole('radio', { name: 'Pause' }).click();
     await page.getByRole('button', { name: 'All racks' }).waitFor();
@@ -22,7 +22,7 @@ const start = onPage(
     await page.getByRole('button', { name: 'Menu' }).click();
     await look('room, menu, hint, names and addresses');
     await page.getByRole('button', { name: 'Briefing' }).click();
-    await page.getByText('The clock of the room stands while you read.').waitFor();
+    await page.getByText('The simulation is paused until you close the briefing.').waitFor();
     await look('briefing in the room');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
     await page.getByRole('button', { name: 'Menu' }).click();
@@ -30,10 +30,10 @@ const start = onPage(
     await look('help');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
     await page.getByRole('button', { name: 'Menu' }).click();
-    await page.getByRole('button', { name: 'Give up' }).click();
+    await page.getByRole('button', { name: 'Restart level' }).click();
     await look('restart');
     await page.getByRole('button', { name: 'Cancel' }).click();
-    await side(page, 'Screen of NODE1').click();
+    await side(page, 'NODE1 screen').click();
     await page.getByText('No signal').waitFor();
     await look('screen, off');
     await page.getByRole('button', { name: 'Back to rack room' }).click();
@@ -45,13 +45,13 @@ const start = onPage(
     await page.getByRole('dialog').getByRole('combobox').selectOption({ label: 'LAN' });
     await page.getByRole('button', { name: 'Plug in' }).click();
     await page.getByText('is connected to').first().waitFor();
-    await look('wiring list, answer');
+    await look('wiring list, cable connected');
   },
   `#/play/${LEVEL}?seed=7`,
 );
 
-/** The pager, which has a place of its own on a phone only. */
-const pager = onPage('Outage in the room', async (page, look) => {
+/** Covers the pager, which is a separate view only on phones. */
+const pager = onPage('Rack room during an outage', async (page, look) => {
   await importRun(page, outage());
   await page.getByRole('button', { name: 'All racks' }).waitFor();
   await look('room, outage');
@@ -71,35 +71,35 @@ const work = onPage('Work in progress', async (page, look) => {
     path: 'C:\\Program Files\\Exchsrvr',
   });
   await importRun(page, session);
-  await look('room, at work');
+  await look('room, jobs in progress');
 });
 
-/** How the users get at their mail, in a level that tells of it. */
-const ways = onPage('Ways to the mail', async (page, look) => {
+/** Covers the Client access panel, which only some levels show. */
+const ways = onPage('Client access', async (page, look) => {
   await importRun(page, waysShut());
   const part = page.getByRole('region', { name: 'Client access' });
   await part.getByText('0 of 120').waitFor();
-  await part.getByText('They work on with their copies').waitFor();
+  await part.getByText('These users can keep working from their local cache').waitFor();
   await part.scrollIntoViewIfNeeded();
-  await look('room, ways to the mail');
+  await look('room, client access');
 });
 
-const end = onPage('The end of a run', async (page, look) => {
+const end = onPage('Level complete', async (page, look) => {
   await importRun(page, around('level.ended', -1000));
-  await page.getByRole('radio', { name: '60 times' }).click();
+  await page.getByRole('radio', { name: '60×' }).click();
   await page.getByRole('link', { name: 'View debrief' }).waitFor();
   await look('ended');
 });
 
-const blind = onPage('A room whose picture did not come', async (page, look, baseUrl) => {
+const blind = onPage('Rack room load failure', async (page, look, baseUrl) => {
   await leaveRoomUndrawn(page);
   await goAnew(page, baseUrl, `#/play/${LEVEL}?seed=7`);
   await page.getByRole('grid').waitFor();
-  await look('wiring list, no picture');
+  await look('wiring list, scene not loaded');
   await page.getByRole('button', { name: /^Close.*Wiring list/ }).click();
-  await page.getByText('The picture of the room did not arrive').waitFor();
-  await look('room, no picture');
+  await page.getByText('The rack room could not be loaded').waitFor();
+  await look('room, scene not loaded');
 });
 
-/** The room and its twin, the wiring list. */
+/** Tours of the rack room and the wiring list. */
 export const roomWalks: readonly Walk[] = [start, parts, sight, pager, work, ways, end, blind];

@@ -6,7 +6,7 @@ import { onPage, type Walk } from './walk.ts';
 const hasMedal = { [LEVEL]: { medal: 'gold', bestLostUserMs: 56_493_000, runs: 3, wins: 2 } };
 const halfWay = () => fileOf(before(({ type }) => type === 'createCluster'));
 
-/** Loads the page anew at an address and waits for what it shows. */
+/** Loads a route and waits for its main heading. */
 async function follow(page: Page, baseUrl: string, hash: string): Promise<void> {
   await goAnew(page, baseUrl, hash);
   await page.getByRole('heading', { level: 1 }).waitFor();
@@ -20,7 +20,7 @@ const first = onPage('First visit', async (page, look, baseUrl) => {
   await follow(page, baseUrl, '#/course');
   await look('course, fresh');
   await follow(page, baseUrl, '#/nowhere/at-all/?x=1');
-  await look('course, unknown address');
+  await look('course, unknown route');
   await follow(page, baseUrl, '#/handbook/quorum');
   await look('handbook');
   await follow(page, baseUrl, '#/settings');
@@ -30,7 +30,7 @@ const first = onPage('First visit', async (page, look, baseUrl) => {
   await look('settings, reset');
 });
 
-const kept = onPage('What a kept run changes', async (page, look, baseUrl) => {
+const kept = onPage('Saved and archived runs', async (page, look, baseUrl) => {
   await leaveBehind(page, `run:${LEVEL}`, runRecord(halfWay()));
   await page.reload();
   await page.getByRole('link', { name: 'Continue' }).waitFor();
@@ -47,11 +47,11 @@ const kept = onPage('What a kept run changes', async (page, look, baseUrl) => {
   await leaveBehind(page, `set-aside:${LEVEL}:1766300000000`, '{"cut off');
   await page.reload();
   await page.getByText('2 archived runs').click();
-  await look('course, with runs put aside');
+  await look('course, with archived runs');
 });
 
 const broken = onPage(
-  'Briefing, and ways that lead nowhere',
+  'Briefing and run load errors',
   async (page, look, baseUrl) => {
     await page.getByLabel('Seed').waitFor();
     await look('briefing');
@@ -78,7 +78,7 @@ const broken = onPage(
   `#/brief/${LEVEL}`,
 );
 
-const crashed = onPage('A screen that does not arrive', async (page, look, baseUrl) => {
+const crashed = onPage('Screen load failure', async (page, look, baseUrl) => {
   await page.route('**/settings-screen*.js', (route) => route.abort());
   await follow(page, baseUrl, '#/settings');
   await page.getByRole('alert').waitFor();
@@ -97,12 +97,12 @@ const debrief: Walk = {
       await look(page, `debrief, ${name}`);
       if (name === 'won') {
         await page.getByRole('slider', { name: 'Timeline' }).press('PageUp');
-        await look(page, 'debrief, in the middle');
+        await look(page, 'debrief, mid-timeline');
       }
       await page.context().close();
     }
   },
 };
 
-/** Everything outside the room. */
+/** Tours of the screens outside the rack room. */
 export const shellWalks: readonly Walk[] = [first, kept, broken, crashed, debrief];

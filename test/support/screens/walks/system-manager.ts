@@ -3,7 +3,7 @@ import type { Desk } from '../desk.ts';
 import { fullServer } from '../saves.ts';
 import { atDesk, type Walk } from './walk.ts';
 
-/** Delete on a storage group that is empty; the question is answered with No. */
+/** Selects Delete on an empty storage group and declines the confirmation. */
 async function askToDelete(desk: Desk, row: Locator, look: (screen: string) => Promise<void>): Promise<void> {
   await desk.menuOf(row);
   await desk.pick('Delete');
@@ -12,7 +12,7 @@ async function askToDelete(desk: Desk, row: Locator, look: (screen: string) => P
   await desk.press('No');
 }
 
-/** System Manager in level 12: what it shows, and the way to a storage group, a store and moved mailboxes. */
+/** Covers the System Manager views in level 12, creates a storage group and a store, and moves mailboxes. */
 const manager = atDesk('Exchange System Manager', fullServer, 'NODE2', async (desk, look) => {
   const { page } = desk;
   const tree = page.getByRole('treegrid', { name: 'Organization' });
@@ -36,7 +36,7 @@ const manager = atDesk('Exchange System Manager', fullServer, 'NODE2', async (de
   await desk.menuOf(place('EVS2'));
   await desk.pick('New', 'Storage Group...');
   await desk.write('Transaction log location', 'S:\\Logs');
-  await page.getByText('is not on a disk of EVS2').first().waitFor();
+  await page.getByText('is not on a disk that belongs to EVS2').first().waitFor();
   await look('new storage group, wrong disk');
   await desk.write('Name', 'Second Storage Group');
   await desk.write('Transaction log location', 'U:\\Exchsrvr\\Second Storage Group');
@@ -49,12 +49,12 @@ const manager = atDesk('Exchange System Manager', fullServer, 'NODE2', async (de
   await desk.pick('New', 'Mailbox Store...');
   await desk.write('Name', 'Sales');
   await desk.tab('Database');
-  await page.getByText('The logs of Second Storage Group').waitFor();
-  await look('new store, logs beside the data');
+  await page.getByText('also contains the transaction logs for Second Storage Group').waitFor();
+  await look('new store, same disk as logs');
   await desk.write('Exchange database', 'T:\\Exchsrvr\\Sales.edb');
   await desk.press('OK');
   await page.getByText('Sales was created').waitFor();
-  await look('new store, mount it');
+  await look('new store, mount prompt');
   await desk.press('Yes');
   await place('Second Storage Group').click();
   await page.getByRole('gridcell', { name: 'Mounted' }).waitFor();
@@ -83,8 +83,8 @@ const manager = atDesk('Exchange System Manager', fullServer, 'NODE2', async (de
   await look('mailboxes, being moved');
 });
 
-/** Its other dialogs: a storage group, a store, a protocol; and the question before a store is dismounted. */
-const dialogs = atDesk('Dialogs of System Manager', fullServer, 'NODE1', async (desk, look) => {
+/** Covers the storage group, store and protocol dialogs, and the dismount confirmation. */
+const dialogs = atDesk('System Manager dialogs', fullServer, 'NODE1', async (desk, look) => {
   const { page } = desk;
   const tree = page.getByRole('treegrid', { name: 'Organization' });
   const place = (name: string): Locator => tree.getByRole('row', { name }).first();
@@ -95,7 +95,7 @@ const dialogs = atDesk('Dialogs of System Manager', fullServer, 'NODE1', async (
   await look('storage group properties');
   await desk.press('Cancel');
   await desk.menuOf(place('Mailbox Store (EVS1)'));
-  await look('system manager, menu of a store');
+  await look('system manager, store menu');
   await desk.pick('Properties');
   await desk.tab('Database');
   await desk.write('Exchange database', 'S:\\Databases\\priv1.edb');
@@ -131,16 +131,16 @@ const dialogs = atDesk('Dialogs of System Manager', fullServer, 'NODE1', async (
   await desk.pick('Properties');
   await desk.tab('Access');
   await desk.press('Certificate for NODE1...');
-  await look('http properties, a certificate?');
+  await look('http properties, certificate prompt');
   await desk.press('Yes');
   await page.getByText('Require secure channel').click();
-  await page.getByText('Not every node that may run the server').waitFor();
+  await page.getByText(/At least one possible owner .* has no certificate/).waitFor();
   await look('http properties, access');
   await desk.press('OK');
 });
 
-/** What the servers share: who updates recipients, routing groups, and what is shown of the organization. */
-const organization = atDesk('The organization in System Manager', fullServer, 'NODE1', async (desk, look) => {
+/** Covers the Recipient Update Service, routing groups and the organization's display options. */
+const organization = atDesk('Exchange organization settings', fullServer, 'NODE1', async (desk, look) => {
   const { page } = desk;
   const tree = page.getByRole('treegrid', { name: 'Organization' });
   const place = (name: string): Locator => tree.getByRole('row', { name }).first();
@@ -159,15 +159,14 @@ const organization = atDesk('The organization in System Manager', fullServer, 'N
   await page.keyboard.press('ArrowRight');
   await place('Members').click();
   await page.getByRole('gridcell', { name: 'Master' }).waitFor();
-  await look('system manager, members of a routing group');
+  await look('system manager, routing group members');
   await desk.menuOf(place('First Organization (Exchange)'));
   await desk.pick('Properties');
   await page.getByText('Display administrative groups').click();
-  await look('properties of the organization');
+  await look('organization properties');
   await desk.press('OK');
   await place('First Administrative Group').waitFor();
   await look('system manager, administrative groups');
 });
 
-/** Exchange System Manager. */
 export const systemManagerWalks: readonly Walk[] = [manager, dialogs, organization];

@@ -3,24 +3,24 @@ import type { Session } from '#session';
 import { Desk } from '../desk.ts';
 import { importRun, leaveRoomUndrawn, visit } from '../visitor.ts';
 
-/** What a walk needs: a browser, the game's address, and somebody who looks at each screen it comes to. */
+/** The browser, the game's URL and the callback that checks each screen in a tour. */
 export interface Tour {
   readonly browser: Browser;
   readonly baseUrl: string;
-  /** `part` names what is new on the screen; the whole page without it. */
+  /** `part` is a selector for the region to check. It defaults to the whole page. */
   look(page: Page, screen: string, part?: string): Promise<void>;
 }
 
-/** A way through some screens, each shown to the one who looks. */
+/** A sequence of user actions that opens screens and checks each one. */
 export interface Walk {
   readonly name: string;
   run(tour: Tour): Promise<void>;
 }
 
-/** The screen over the room, and the menus that are drawn on the page itself. */
+/** Selects the server screen and its menus, which are rendered outside the panel. */
 const SERVER_SCREEN = '.kvm-panel, .c-popover';
 
-/** A walk on a page of its own, which begins at an address such as `#/course`. */
+/** Defines a tour that starts on a new page at a route such as `#/course`. */
 export function onPage(
   name: string,
   steps: (
@@ -40,7 +40,7 @@ export function onPage(
   };
 }
 
-/** A walk at the screen of a server in a given state. */
+/** Defines a tour that starts on a server screen in the given session. */
 export function atDesk(
   name: string,
   session: () => Session,

@@ -85,12 +85,12 @@ const viewer = atDesk(
     await page.keyboard.press('Control+f');
     await desk.write('Find what:', 'membership');
     await desk.press('Find Next');
-    await page.getByText(/^There is no further event|^Found/).waitFor();
+    await page.getByText(/^No more matching events|^Found/).waitFor();
     await look('find in log');
     await desk.press('Close');
     await desk.pick('View', 'Filter...');
     await desk.write('Event ID:', 'x');
-    await look('filter, wrong number');
+    await look('filter, invalid event id');
     await desk.write('Event ID:', '1153');
     await desk.press('OK');
     await page
@@ -101,7 +101,7 @@ const viewer = atDesk(
     await desk.pick('View', 'Filter...');
     await desk.write('Event ID:', '4711');
     await desk.press('OK');
-    await page.getByText('No event of this log matches').waitFor();
+    await page.getByText('No events match the filter').waitFor();
     await look('event viewer, nothing matches');
   },
 );
@@ -117,12 +117,12 @@ const clusterLog = atDesk(
     await lines.getByRole('option').first().waitFor();
     await look('cluster.log, after a failure');
     await page.keyboard.press('Control+f');
-    await desk.write('Find what:', 'arbitrating');
+    await desk.write('Find what:', 'arbitration started');
     await desk.press('Find Next');
     await page.getByText(/^Found: .*bus reset/).waitFor();
     await look('find in cluster.log');
     await desk.press('Close');
-    await look('cluster.log, a line chosen');
+    await look('cluster.log, line selected');
     await page.keyboard.press('Control+g');
     await look('go to in cluster.log');
     await desk.write('Line number', '3');
@@ -142,7 +142,7 @@ const clusterLog = atDesk(
 
 const noClusterLog = atDesk('cluster.log, empty', bare, 'NODE1', async (desk, look) => {
   await desk.start('All Programs', 'Accessories', 'cluster.log - Notepad');
-  await desk.page.getByText('The Cluster service has not run on this server').waitFor();
+  await desk.page.getByText('the Cluster service has never run on this server').waitFor();
   await look('cluster.log, empty');
 });
 
@@ -190,9 +190,9 @@ const load = atDesk(
     await desk.tab('Performance');
     await page.getByText('This node does not host an Exchange Virtual Server.').waitFor();
     await look('task manager, performance');
-    await page.getByRole('radio', { name: '60 times' }).click();
+    await page.getByRole('radio', { name: '60×' }).click();
     await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
-    await page.getByRole('radio', { name: '60 times' }).click();
+    await page.getByRole('radio', { name: '60×' }).click();
     await page.getByText('500 of 500 connected').waitFor();
     await page.getByRole('radio', { name: 'Pause' }).click();
     await look('task manager, performance after the failover');
@@ -219,16 +219,16 @@ const load = atDesk(
   },
 );
 
-const idle = atDesk('Task Manager, bare server', bare, 'NODE1', async (desk, look) => {
+const idle = atDesk('Task Manager on an unconfigured server', bare, 'NODE1', async (desk, look) => {
   await desk.start('All Programs', 'Accessories', 'Windows Task Manager');
   await desk.row('lsass.exe').waitFor();
-  await look('task manager, bare server');
+  await look('task manager, unconfigured server');
   await desk.tab('Networking');
   await desk.row('Local Area Connection 2').waitFor();
-  await look('task manager, bare networking');
+  await look('task manager, unconfigured networking');
 });
 
-/** The consoles of Windows itself. */
+/** Tours of the built-in Windows consoles. */
 export const windowsWalks: readonly Walk[] = [
   desktop,
   ...installingWalks,
