@@ -101,9 +101,7 @@ export function AccountWizard({ onClose }: { onClose: () => void }): ReactNode {
       id: 'welcome',
       kind: 'welcome',
       title: 'Welcome to the New Server Cluster Wizard',
-      content: (
-        <p>You will need a domain, a cluster name, an address and an account. Click Next to continue.</p>
-      ),
+      content: <p>You need a domain, a cluster name, an address and an account. Click Next to continue.</p>,
     },
     {
       id: 'ip',
