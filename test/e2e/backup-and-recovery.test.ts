@@ -8,7 +8,9 @@ import { Desk } from '../support/screens/desk.ts';
 import { recoveryBefore } from '../support/screens/saves.ts';
 import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
-/** A dead system disk, replaced by nobody yet, and two sets of NODE1: one on tape, one in a file on the disk that died. */
+/**
+ * Returns a run in which NODE1 has a failed system disk and two ASR sets: one on tape and one on that disk.
+ */
 function twoSets(): Session {
   const session = recoveryBefore('writeRecoveryFloppy');
   const floppy: Command = { type: 'writeRecoveryFloppy', node: 'NODE1' };
@@ -42,7 +44,7 @@ describe('Automated System Recovery', () => {
     return { page, desk };
   }
 
-  it('is prepared by its wizard, forward, back and cancelled, a backup that is cancelled, and the floppy (A-1, A-5)', async () => {
+  it('runs the preparation wizard, cancels and repeats a backup, and writes the floppy (A-1, A-5)', async () => {
     const begun = recoveryBefore('backUpNode');
     const { page, desk } = await atNode1(begun);
     await desk.press('Start');
@@ -52,11 +54,11 @@ describe('Automated System Recovery', () => {
     await desk.next('Backup Destination');
     await page.getByText('File', { exact: true }).click();
     await desk.write('Backup media or file name:', 'Backup');
-    await expect
-      .poll(() => page.getByText('neither a tape nor the path of a file').count())
-      .toBeGreaterThan(0);
+    await expect.poll(() => page.getByText('The backup destination is not valid').count()).toBeGreaterThan(0);
     await desk.write('Backup media or file name:', 'X:\\Backup.bkf');
-    await expect.poll(() => page.getByText('cannot be written from here').count()).toBeGreaterThan(0);
+    await expect
+      .poll(() => page.getByText('the drive is not available on this computer').count())
+      .toBeGreaterThan(0);
     await desk.press('< Back');
     await desk.next('Backup Destination');
     expect(await page.getByLabel('Backup media or file name:').last().inputValue()).toBe('X:\\Backup.bkf');
@@ -71,13 +73,13 @@ describe('Automated System Recovery', () => {
       await page.getByRole('progressbar', { name: 'Progress' }).waitFor();
       if (end === null) continue;
       await desk.press(end);
-      await page.getByText('ended before its time').waitFor();
+      await page.getByText('The operation was interrupted').waitFor();
       await desk.press('Close');
     }
     await desk.press('Skip ahead until done');
-    await page.getByText('Insert a blank').waitFor();
+    await page.getByText('insert a blank').waitFor();
     await desk.press('OK');
-    await page.getByText('Remove the floppy and label it').waitFor();
+    await page.getByText('Remove the floppy disk and label it').waitFor();
     const { log } = await exportRun(page);
     expect(log.slice(begun.log().length).map(({ command }) => command)).toEqual([
       { type: 'backUpNode', node: 'NODE1', kind: 'asr', media: 'Tape' },
@@ -89,18 +91,18 @@ describe('Automated System Recovery', () => {
     await page.context().close();
   });
 
-  it('replaces a dead disk in the wiring list and restores the node from its own screen, by keyboard (A-7)', async () => {
+  it('replaces a failed disk in the wiring list and restores the node by keyboard (A-7)', async () => {
     const { page } = await atNode1(twoSets());
     await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Replace system disk in NODE1' }).click();
     await page.getByRole('button', { name: 'Press the power button on NODE1' }).click();
-    await page.getByRole('button', { name: 'Open the screen of NODE1' }).click();
+    await page.getByRole('button', { name: 'Open the NODE1 screen' }).click();
     await page.getByText('Operating system not found').waitFor();
-    await page.getByRole('button', { name: /^ENTER=Insert the CD/ }).press('Enter');
+    await page.getByRole('button', { name: /^ENTER=Boot from CD/ }).press('Enter');
     await page.getByText('Welcome to Setup').waitFor();
     await page.keyboard.press('F2');
     await page.getByText('Insert the disk labeled').waitFor();
-    // Nothing is put in yet.
+    // No floppy has been inserted yet.
     await page.keyboard.press('Enter');
     await page.getByText('Insert the disk labeled').waitFor();
     await page.keyboard.press('Space');
@@ -109,11 +111,11 @@ describe('Automated System Recovery', () => {
     await page.keyboard.press('F2');
     await page.keyboard.press('Enter');
     await page.getByText('Select the backup').waitFor();
-    // The newest floppy is in, and the newest medium lay on the disk that died; the floppy of the other set is no help.
+    // The newest floppy is inserted, but its backup was on the failed disk. It does not match the other set.
     await page.keyboard.press('Space');
-    await page.getByRole('alert').getByText('C:\\Backup.bkf cannot be read').waitFor();
+    await page.getByRole('alert').getByText('(C:\\Backup.bkf) cannot be read').waitFor();
     await page.keyboard.press('ArrowDown');
-    await page.getByRole('alert').getByText('do not belong together').waitFor();
+    await page.getByRole('alert').getByText('does not match the backup media').waitFor();
     await page.keyboard.press('Enter');
     await page.keyboard.press('F3');
     await page.getByText('Insert the disk labeled').waitFor();

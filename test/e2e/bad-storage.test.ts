@@ -5,19 +5,19 @@ import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { before as until } from '../support/screens/saves.ts';
 import { importRun, LEVEL, leaveBehind, leaveRoomUndrawn, runRecord } from '../support/screens/visitor.ts';
 
-const fault = (name: string) => `new DOMException('As planned by the test', '${name}')`;
-/** Has a method of the browser's store fail as another browser does. */
+const fault = (name: string) => `new DOMException('Simulated by the test', '${name}')`;
+/** Returns a script that makes an IndexedDB method throw the named `DOMException`. */
 const failing = (method: string, name: string) => `${method} = function () { throw ${fault(name)}; };`;
 
 const KINDS = [
   {
-    kind: 'does not open, and tabs cannot speak',
+    kind: 'is blocked along with cross-tab messaging',
     script: `${failing('IDBFactory.prototype.open', 'SecurityError')}
       globalThis.BroadcastChannel = class { constructor() { throw ${fault('SecurityError')}; } };
       LockManager.prototype.request = () => Promise.reject(${fault('SecurityError')});`,
   },
   {
-    kind: 'says later that it does not open',
+    kind: 'fails to open asynchronously',
     script: `IDBFactory.prototype.open = () => {
       const request = new EventTarget();
       request.error = ${fault('UnknownError')};
@@ -26,14 +26,14 @@ const KINDS = [
     };`,
   },
   {
-    kind: 'never answers',
+    kind: 'never responds',
     script: 'IDBFactory.prototype.open = () => new EventTarget();',
   },
   { kind: 'cannot be read', script: failing('IDBObjectStore.prototype.get', 'UnknownError') },
   { kind: 'is full', script: failing('IDBObjectStore.prototype.put', 'QuotaExceededError') },
 ];
 
-describe('a store that', () => {
+describe('browser storage failures', () => {
   let browser: Browser;
   let page: Page;
   beforeAll(async () => {
@@ -41,10 +41,10 @@ describe('a store that', () => {
   });
   afterEach(() => page.context().close());
 
-  const notKept = () => page.getByText('This browser keeps nothing for the game at the moment');
+  const notKept = () => page.getByText('Your progress cannot be saved');
   const go = (hash: string) => page.evaluate(`location.hash = ${JSON.stringify(hash)}`);
 
-  it.each(KINDS)('$kind leaves a game that can be played and exported', async ({ script }) => {
+  it.each(KINDS)('the game can be played and exported when storage $kind', async ({ script }) => {
     page = await newPage(browser, { reducedMotion: true });
     await leaveRoomUndrawn(page);
     await page.addInitScript(script);
@@ -58,7 +58,7 @@ describe('a store that', () => {
     await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('15 cables are connected.').waitFor();
-    // What is not kept is there all the same until the tab closes.
+    // Unsaved progress stays in memory until the tab closes.
     await go('#/');
     await notKept().waitFor();
     const download = page.waitForEvent('download');
@@ -70,7 +70,7 @@ describe('a store that', () => {
     expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
   });
 
-  it('could not be read for a while is not written over', async () => {
+  it('a save that was temporarily unreadable is not overwritten', async () => {
     page = await newPage(browser, { reducedMotion: true });
     await leaveRoomUndrawn(page);
     await page.goto(inject('baseUrl'));
@@ -78,19 +78,19 @@ describe('a store that', () => {
     const kept = until((command) => command.type === 'createCluster').save();
     await leaveBehind(page, `run:${LEVEL}`, runRecord(kept));
     await page.goto('about:blank');
-    await page.addInitScript(`if (sessionStorage.isWell !== 'yes') {
+    await page.addInitScript(`if (sessionStorage.isHealthy !== 'yes') {
       const get = IDBObjectStore.prototype.get;
       IDBObjectStore.prototype.get = function (key) {
-        if (!globalThis.isBack) throw ${fault('UnknownError')};
+        if (!globalThis.isReadable) throw ${fault('UnknownError')};
         return get.call(this, key);
       };
     }`);
     await page.goto(`${inject('baseUrl')}#/play/${LEVEL}?seed=3`);
     await notKept().waitFor();
-    await page.evaluate('globalThis.isBack = true');
-    await page.getByRole('radio', { name: '60 times' }).click();
+    await page.evaluate('globalThis.isReadable = true');
+    await page.getByRole('radio', { name: '60×' }).click();
     await page.waitForTimeout(2500);
-    await page.evaluate('sessionStorage.isWell = "yes"');
+    await page.evaluate('sessionStorage.isHealthy = "yes"');
     await page.goto('about:blank');
     await page.goto(`${inject('baseUrl')}#/play/${LEVEL}`);
     await page.waitForURL(new RegExp(`seed=${kept.seed}`));

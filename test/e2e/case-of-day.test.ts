@@ -6,7 +6,7 @@ import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { lookAt } from '../support/screens/looker.ts';
 import { exportRun, importText, visit } from '../support/screens/visitor.ts';
 
-it('everybody has the same case from its link, and a result can be shared with one', async () => {
+it('gives everyone the same daily challenge and includes its link in a shared result', async () => {
   const browser = await workerBrowser();
   const page = await visit(browser, inject('baseUrl'), '#/course');
   await page.getByRole('link', { name: 'Start challenge' }).click();
@@ -15,7 +15,7 @@ it('everybody has the same case from its link, and a result can be shared with o
   await other.goto(page.url());
   const [mine, theirs] = [await exportRun(page), await exportRun(other)];
   expect(theirs.levelHash).toBe(mine.levelHash);
-  // The two clocks may stand differently: each run is held against the same case in Node at its own instant.
+  // The two clocks may differ, so compare each run with a Node.js session advanced to the same time.
   for (const { at, hash } of [mine, theirs]) {
     const same = createSession({ level: levelCalled(mine.levelId), seed: mine.seed });
     same.advanceTo(ms(at));
@@ -34,7 +34,7 @@ it('everybody has the same case from its link, and a result can be shared with o
   await told.first().waitFor();
   expect(await told.count()).toBe(session.level.drawn?.length);
   const costs = third.getByRole('list', { name: 'Downtime by approach' });
-  await costs.getByText('A tempting answer: 3,468 user-minutes').waitFor();
+  await costs.getByText('Common mistake: 3,468 user-minutes').waitFor();
   expect(await lookAt(third, 'this case', '[aria-labelledby=case]')).toEqual([]);
   await third.getByRole('button', { name: 'Copy', exact: true }).click();
   await third.getByText('Copied.').waitFor();

@@ -12,20 +12,22 @@ import { until } from '../support/class/trial.ts';
 import { lookAt } from '../support/screens/looker.ts';
 import { freePort } from '../support/serve-built-app.ts';
 
-/** Desks in browsers, desks without a screen beside them, and how often the server is killed: once a fault, or oftener. */
+/**
+ * The number of browser desks, headless desks and server kills. There must be at least one kill per fault.
+ */
 const [BROWSERS = 2, CLIENTS = 4, KILLS = 3] = (process.env['CLUSTER_ROOM_CLASS'] ?? '2,4,3')
   .split(',')
   .map(Number);
-/** A name in the room's own network; browsers treat it as they treat a LAN address. */
+/** A host name that the browser treats as an insecure LAN origin. */
 const HOST = 'class.test';
 const NAMES = Array.from({ length: BROWSERS }, (_, index) =>
   index === 0 ? '=Anna' : `<b>Bert ${index}</b>`,
 );
-/** What the trainer lets fail, as the list calls it, and on whose desks: one, a group of both kinds, all. */
+/** The faults to inject, with their labels and recipients: one desk, a mixed group, and everyone (`null`). */
 const FAULTS = [
-  { kind: 'power', label: 'power', on: ['=Anna'] },
-  { kind: 'nic', label: 'adapter or port', on: [...NAMES.slice(1, 3), 'Desk 1', 'Desk 3'] },
-  { kind: 'serviceCrash', label: 'crash of a service', on: null },
+  { kind: 'power', label: 'Power loss', on: ['=Anna'] },
+  { kind: 'nic', label: 'Adapter or port failure', on: [...NAMES.slice(1, 3), 'Desk 1', 'Desk 3'] },
+  { kind: 'serviceCrash', label: 'Cluster service crash', on: null },
 ] as const;
 
 let server: ServerProcess;
@@ -33,7 +35,7 @@ let browser: Browser;
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-class-'));
 
 beforeAll(async () => {
-  // The game has been built by then: the server hands out the same files.
+  // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
   server = new ServerProcess(await freePort(), ['--data', folder]);
   [browser] = await Promise.all([launch(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`), server.start()]);
@@ -51,14 +53,14 @@ async function openTrainer(address: string): Promise<Page> {
   const page = await newPage(browser);
   await page.goto(`${address}#/trainer`);
   await page.getByLabel('Password').fill('wrong');
-  await button(page, 'Enter').click();
+  await button(page, 'Sign in').click();
   await page.getByRole('alert').getByText('The password is incorrect. Try again.').waitFor();
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
   await page.getByLabel('Level').selectOption('06-somebody-elses-cluster');
   expect(await lookAt(page, 'classes')).toEqual([]);
   await button(page, 'Create class').click();
-  await page.getByText('Nobody is here yet').waitFor();
+  await page.getByText('No one has joined yet').waitFor();
   return page;
 }
 
@@ -66,7 +68,7 @@ async function sitDown(place: string, name: string): Promise<Page> {
   const page = await newPage(browser);
   await page.goto(place);
   const field = page.getByLabel('Your name');
-  // A page that is not there yet does not hear that its language changes.
+  // Wait for the page to load, or it will miss the language change.
   await field.waitFor();
   if (name === '=Anna') expect(await lookAt(page, 'join')).toEqual([]);
   await field.fill(name);
@@ -74,23 +76,23 @@ async function sitDown(place: string, name: string): Promise<Page> {
   return page;
 }
 
-/** Chooses the desks in the list, lets something fail there, and chooses nobody again. */
+/** Selects the desks, injects the fault and clears the selection. */
 async function letFail(trainer: Page, { label, on }: (typeof FAULTS)[number]): Promise<void> {
   const chosen = (on ?? []).map((name) =>
-    trainer.getByRole('checkbox', { name: `Choose ${name}`, exact: true }),
+    trainer.getByRole('checkbox', { name: `Select ${name}`, exact: true }),
   );
   for (const box of chosen) await box.check();
   await button(trainer, 'Inject fault').click();
   await trainer.getByLabel('Fault type').selectOption({ label });
   const all = on?.length ?? BROWSERS + CLIENTS;
-  await trainer.getByText(new RegExp(`^Possible on [1-9]\\d* of ${all} desks`)).waitFor();
-  if (on === null) expect(await lookAt(trainer, 'let something fail')).toEqual([]);
-  await button(trainer, 'Inject').click();
+  await trainer.getByText(new RegExp(`^Applies to [1-9]\\d* of ${all} trainees`)).waitFor();
+  if (on === null) expect(await lookAt(trainer, 'inject fault')).toEqual([]);
+  await button(trainer, /^Inject$/).click();
   await trainer.getByRole('dialog').waitFor({ state: 'detached' });
   for (const box of chosen) await box.uncheck();
 }
 
-/** What the trainer has let fail at each desk, as the logs on the server have it. */
+/** Returns the faults injected at each desk, according to the logs on the server. */
 async function struckAt(trainer: Trainer, desks: readonly DeskOverview[]) {
   const struck = desks.map(async ({ id, name }) => {
     const { entries } = await trainer.ask<{ entries: readonly LogEntry[] }>('GET', `trainer/seats/${id}/log`);
@@ -103,7 +105,7 @@ async function struckAt(trainer: Trainer, desks: readonly DeskOverview[]) {
   return Promise.all(struck);
 }
 
-/** Who looks into his run, or has gone elsewhere, comes back to his own seat. */
+/** Checks that a trainee gets their seat back after opening the debrief or leaving the class. */
 async function awayAndBack(desk: Page, place: string, name: string): Promise<void> {
   await button(desk, /Menu/).click();
   await desk.getByRole('link', { name: 'Interim debrief' }).click();
@@ -116,38 +118,38 @@ async function awayAndBack(desk: Page, place: string, name: string): Promise<voi
   await desk.getByText('Progress synced').waitFor();
 }
 
-/** Another computer takes over what the first one had done. */
+/** Moves a seat and its run to another computer. */
 async function takeOver(page: Page, first: Page, place: string): Promise<Page> {
   await button(first, 'Raise hand').click();
   await page.getByText('hand raised').waitFor();
   const lent = await sitDown(place, '=anna');
   await lent.getByText('This name is already in use').waitFor();
-  await button(page, /Let in/).click();
-  await lent.getByText('You are =Anna').waitFor();
+  await button(page, /Admit/).click();
+  await lent.getByText('Joined as =Anna').waitFor();
   await lent.getByText('NO POWER').or(lent.getByText('Reception: Email is down')).first().waitFor();
-  await first.getByText('This seat was given to another computer').waitFor();
+  await first.getByText('removed or transferred to another computer').waitFor();
   return lent;
 }
 
-/** The table of results and the look back tell of every desk. */
+/** Checks that the CSV export and the class debrief include every desk. */
 async function lookBack(page: Page, all: number): Promise<void> {
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Export CSV').click()]);
   const table = readFileSync(await download.path(), 'utf8');
   expect(table).toContain(`"'=Anna";`);
   expect(table.trim().split('\r\n')).toHaveLength(all + 1);
   await page.getByRole('link', { name: 'Class debrief' }).click();
-  await page.getByRole('img', { name: /Outages of =Anna: \d/ }).waitFor();
-  expect(await lookAt(page, 'look back')).toEqual([]);
+  await page.getByRole('img', { name: /Outages for =Anna: \d/ }).waitFor();
+  expect(await lookAt(page, 'class debrief')).toEqual([]);
   await page.getByRole('checkbox', { name: 'Compare =Anna with another trainee' }).check();
-  await page.getByRole('checkbox', { name: 'Desk 1 beside another run' }).check();
+  await page.getByRole('checkbox', { name: 'Compare Desk 1 with another trainee' }).check();
   await page.getByRole('article', { name: 'Desk 1' }).waitFor();
   const anna = page.getByRole('article', { name: '=Anna' });
-  await button(anna, /Fault: power, NODE1/).click();
-  await anna.getByText(/^[1-9]\d* users without mail/).waitFor();
+  await button(anna, /Fault: Power loss on NODE1/).click();
+  await anna.getByText(/^[1-9]\d* users affected/).waitFor();
   expect(await lookAt(page, 'two runs')).toEqual([]);
 }
 
-it('a trainer leads a class, and nothing is lost when the server is killed or a desk is replaced', async () => {
+it('a class loses no data when the server is killed or a seat moves to another computer', async () => {
   const address = `${server.url.replace('127.0.0.1', HOST)}/`;
   const page = await openTrainer(address);
   const pin = ((await page.locator('.class-pin').textContent()) ?? '').replace(/\s/g, '');
@@ -157,7 +159,7 @@ it('a trainer leads a class, and nothing is lost when the server is killed or a 
     await desk.getByText('Progress synced').waitFor();
     desks.push(desk);
   }
-  await desks[0]?.getByRole('radio', { name: '10 times' }).click();
+  await desks[0]?.getByRole('radio', { name: '10×' }).click();
   const trainer = new Trainer(server.url);
   await trainer.logOn(server.password);
   const clients: DeskClient[] = [];
@@ -165,10 +167,10 @@ it('a trainer leads a class, and nothing is lost when the server is killed or a 
     clients.push(await DeskClient.sitDown(trainer, server.url, pin, `Desk ${client}`));
   for (const client of clients) client.work(60_000);
   const all = BROWSERS + CLIENTS;
-  await page.getByText(`${all} desks`).waitFor();
+  await page.getByText(`${all} trainees`).waitFor();
 
   await button(page, 'Send message').click();
-  await page.getByLabel('Message').fill('Look at <i>NODE1</i>');
+  await page.getByLabel('Message', { exact: true }).fill('Look at <i>NODE1</i>');
   await page.keyboard.press('Enter');
   for (const desk of desks) await desk.getByText('Look at <i>NODE1</i>').first().waitFor();
   expect(await lookAt(page, 'desks')).toEqual([]);
@@ -183,7 +185,7 @@ it('a trainer leads a class, and nothing is lost when the server is killed or a 
     const given = trainer.order(classId, { id: `kill-${kill}`, to: 'all', at: null, say });
     for (const client of clients) client.work(30_000);
     await server.kill();
-    await desks[0]?.getByText('No line to the trainer.').waitFor();
+    await desks[0]?.getByText('You are offline').waitFor();
     await server.start();
     await given;
   }
@@ -193,7 +195,10 @@ it('a trainer leads a class, and nothing is lost when the server is killed or a 
 
   const orders = (await trainer.orders(classId)).length;
   expect(orders).toBe(FAULTS.length + 1 + KILLS);
-  await until(async () => (await trainer.desks(classId)).every(({ have }) => have === orders), 'all orders');
+  await until(
+    async () => (await trainer.desks(classId)).every(({ have }) => have === orders),
+    'all instructor commands',
+  );
   await until(() => clients.every((client) => client.isAllKept()), 'all logs');
   const rows = await trainer.desks(classId);
   expect(rows.map(({ doubt }) => doubt)).toEqual(rows.map(() => null));
@@ -210,7 +215,7 @@ it('a trainer leads a class, and nothing is lost when the server is killed or a 
   for (const client of clients) client.close();
 });
 
-it('a trainer looks on at a desk, asks for its keyboard, and takes back what he has planned', async () => {
+it('an instructor watches a desk, requests control and withdraws a scheduled fault', async () => {
   const trainer = new Trainer(server.url);
   await trainer.logOn(server.password);
   const { id, pin } = await trainer.makeClass();
@@ -222,7 +227,7 @@ it('a trainer looks on at a desk, asks for its keyboard, and takes back what he 
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
 
-  await page.getByRole('link', { name: 'Look on Cleo' }).click();
+  await page.getByRole('link', { name: 'Watch Cleo' }).click();
   await button(page, 'Request control').click();
   await page.getByText('Waiting for Cleo to respond…').waitFor();
   await button(desk, 'Deny').click();
@@ -238,22 +243,22 @@ it('a trainer looks on at a desk, asks for its keyboard, and takes back what he 
     await trainer.order(id, { ...planned, do: { type: 'injectFault', fault: 'power', target } });
   }
   await page.reload();
-  await button(page, 'Orders').click();
+  await button(page, 'Lesson plan').click();
   await page
     .getByRole('row', { name: /at minute 30/ })
-    .getByRole('button', { name: /^Take back/ })
+    .getByRole('button', { name: /^Withdraw/ })
     .click();
-  expect(await lookAt(page, 'take an order back')).toEqual([]);
+  expect(await lookAt(page, 'withdraw command')).toEqual([]);
   await button(page, 'Withdraw').last().click();
-  await page.getByRole('row', { name: /at minute 30.*taken back/ }).waitFor();
-  expect(await lookAt(page, 'orders')).toEqual([]);
+  await page.getByRole('row', { name: /at minute 30.*withdrawn/ }).waitFor();
+  expect(await lookAt(page, 'lesson plan')).toEqual([]);
   await button(page, 'Close').click();
-  await until(() => client.desk.memory().have === 5, 'the orders');
+  await until(() => client.desk.memory().have === 5, 'the instructor commands');
   client.work(45 * 60_000);
   const given = client.desk.session.log().filter(({ actor }) => actor === 'instructor');
   expect(given).toMatchObject([{ at: 40 * 60_000, command: { target } }]);
 
-  await page.getByRole('link', { name: 'Look on Cleo' }).click();
+  await page.getByRole('link', { name: 'Watch Cleo' }).click();
   await button(page, 'Release control').waitFor();
   const [cleo] = (await trainer.desks(id)).filter(({ name }) => name === 'Cleo');
   await trainer.ask('DELETE', `trainer/seats/${cleo?.id}`);
@@ -262,7 +267,7 @@ it('a trainer looks on at a desk, asks for its keyboard, and takes back what he 
   await page.reload();
   await page.getByRole('heading', { name: 'This seat no longer exists.' }).waitFor();
   await page.getByRole('link', { name: 'All trainees' }).click();
-  await page.getByText('1 desk', { exact: true }).waitFor();
+  await page.getByText('1 trainee', { exact: true }).waitFor();
   expect(pageProblems(desk)).toEqual([]);
   client.close();
 });

@@ -10,7 +10,7 @@ import { Desk } from '../support/screens/desk.ts';
 import { before } from '../support/screens/saves.ts';
 import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
-/** Both nodes have Exchange; there is no virtual server yet. */
+/** Exchange is installed on both nodes, but no virtual server exists yet. */
 const builtCluster = () => before(({ type }) => type === 'createGroup');
 const LOGGED = builtCluster().log().length;
 
@@ -20,7 +20,7 @@ describe('the Cluster Application wizard', () => {
     browser = await workerBrowser();
   });
 
-  /** Cluster Administrator on NODE1 and the way to its wizard. */
+  /** Opens Cluster Administrator on NODE1 and returns helpers for the wizard. */
   async function begin(handsOn: (page: Page) => Hands) {
     const page = await visit(browser, inject('baseUrl'));
     await importRun(page, builtCluster());
@@ -40,7 +40,7 @@ describe('the Cluster Application wizard', () => {
     return { page, hands, window, tree, wizard, open };
   }
 
-  it('is walked by keyboard alone, forward, back and forward again, and makes what was typed', async () => {
+  it('keeps its input across Back and Next and creates the application, by keyboard', async () => {
     const { page, hands, window, tree, wizard, open } = await begin(keyboardHands);
     await open('Groups');
     await next(hands, wizard);
@@ -75,7 +75,7 @@ describe('the Cluster Application wizard', () => {
     await page.context().close();
   });
 
-  it('stops where something is wrong, says what, and changes nothing when it is cancelled', async () => {
+  it('explains invalid input and changes nothing when canceled', async () => {
     const { page, hands, window, wizard, open } = await begin(pointerHands);
     await open('MAILCLUS');
     await refuseNewServer(hands, wizard, window);
@@ -95,7 +95,6 @@ describe('the Cluster Application wizard', () => {
   });
 });
 
-/** What the keyboard has typed. */
 const meant: CommandOf<'configureApplication'> = {
   type: 'configureApplication',
   group: 'PRINT',
@@ -129,7 +128,7 @@ const meant: CommandOf<'configureApplication'> = {
 
 const field = (within: Locator, name: string) => within.getByRole('textbox', { name, exact: true });
 
-/** Opens a category of the advanced properties. */
+/** Opens the advanced properties for a category. */
 async function openSheet(hands: Hands, wizard: Locator, window: Locator, category: string): Promise<Locator> {
   await hands.selectRow(wizard.getByRole('listbox', { name: 'Categories' }), category);
   await hands.press(button(wizard, 'Advanced Properties...'));
@@ -143,7 +142,9 @@ async function close(hands: Hands, sheet: Locator, how: 'OK' | 'Cancel'): Promis
   await sheet.waitFor({ state: 'hidden' });
 }
 
-/** The group fails over three times; the name has to be registered. What is cancelled does not count. */
+/**
+ * Sets the failover threshold to 3 and requires DNS registration. Also cancels an edit, which must not apply.
+ */
 async function setFailover(hands: Hands, wizard: Locator, window: Locator): Promise<void> {
   for (const [threshold, how] of [
     ['7', 'Cancel'],
@@ -160,7 +161,7 @@ async function setFailover(hands: Hands, wizard: Locator, window: Locator): Prom
   await close(hands, name, 'OK');
 }
 
-/** The page says what is wrong and does not go on. */
+/** Asserts that the page shows the error and that Next is disabled. */
 async function refused(wizard: Locator, why: string | RegExp): Promise<void> {
   await wizard.getByText(why).first().waitFor();
   expect(await button(wizard, 'Next >').isDisabled()).toBe(true);
@@ -193,7 +194,7 @@ async function refuseNewServer(hands: Hands, wizard: Locator, window: Locator): 
   await hands.writeAddress(wizard, 'IP address', '10.1.0.30');
   await refused(wizard, 'The IP address is already in use.');
   await hands.writeAddress(wizard, 'IP address', '10.9.0.31');
-  await refused(wizard, /does not belong to a public network/);
+  await refused(wizard, /is not on any of the cluster's public networks/);
   await hands.writeAddress(wizard, 'IP address', '10.1.0.31');
   for (const [name, why] of [
     ['mailclus', 'This name is already in use.'],
@@ -250,11 +251,13 @@ async function refuseApplication(hands: Hands, wizard: Locator): Promise<void> {
   await refused(wizard, 'A required dependency (Physical Disk) is missing.');
 }
 
-/** In a virtual server that is there: nothing to do, and the System Attendant's own pages. */
+/**
+ * Checks validation for an existing virtual server: having nothing to create, and the System Attendant pages.
+ */
 async function refuseAttendant(hands: Hands, wizard: Locator): Promise<void> {
   await next(hands, wizard);
   await hands.press(wizard.getByRole('radio', { name: /^No/ }));
-  await refused(wizard, /nothing is left to do/);
+  await refused(wizard, /The virtual server already exists/);
   await hands.press(wizard.getByRole('radio', { name: /^Yes/ }));
   await next(hands, wizard);
   await hands.choose(
@@ -268,8 +271,8 @@ async function refuseAttendant(hands: Hands, wizard: Locator): Promise<void> {
   for (const _page of ['Administrative Group', 'Routing Group', 'Data Directory']) await next(hands, wizard);
   for (const [path, why] of [
     ['', 'Specify the data directory.'],
-    ['C:\\Exchsrvr', /must be on a disk of the group/],
-    ['Exchsrvr', /not a full path/],
+    ['C:\\Exchsrvr', /must be on a disk in this group/],
+    ['Exchsrvr', /Enter a full path for the data directory/],
   ] as const) {
     await hands.write(field(wizard, 'Data directory'), path);
     await refused(wizard, why);

@@ -13,7 +13,7 @@ describe('cluster.log', () => {
     browser = await workerBrowser();
   });
 
-  it('tells from the node that lived on what Event Viewer leaves out', async () => {
+  it('shows details on the surviving node that Event Viewer omits', async () => {
     const page = await visit(browser, inject('baseUrl'));
     await importRun(page, around('fault.struck', THREE_MINUTES_MS));
     const desk = new Desk(page);
@@ -24,7 +24,7 @@ describe('cluster.log', () => {
     await lines.first().waitFor();
     expect(await lines.count()).toBeLessThanOrEqual(200);
 
-    // It opens at its newest line and stays there when its window shrinks; one can scroll up.
+    // The log opens at its last line and stays there when the window shrinks, until the user scrolls up.
     const isAtEnd = () =>
       list.evaluate((box) => box.scrollHeight - box.clientHeight - box.scrollTop < 8, undefined);
     await expect.poll(isAtEnd).toBe(true);
@@ -35,11 +35,11 @@ describe('cluster.log', () => {
     await expect.poll(isAtEnd).toBe(false);
     await page.setViewportSize(VIEWPORTS.laptop);
 
-    // The challenge for the quorum, looked for by keyboard alone.
+    // Find the quorum arbitration by keyboard.
     await page.keyboard.press('Control+f');
     await page.keyboard.type('bus reset');
     await page.keyboard.press('Enter');
-    await page.getByText(/^Found: .*Physical Disk <Disk Q:>: Arbitrating/).waitFor();
+    await page.getByText(/^Found: .*Physical Disk <Disk Q:>: Arbitration started/).waitFor();
     await page.keyboard.press('Escape');
     const chosen = list.getByRole('option', { selected: true });
     expect(await chosen.textContent()).toMatch(
@@ -48,19 +48,19 @@ describe('cluster.log', () => {
     const about = page.getByRole('region', { name: 'About the selected line' });
     expect(await about.textContent()).toContain('Resource DLL');
 
-    // The next line by the arrow key is another stage of the regroup, which the strip explains.
+    // The next line is a regroup stage, which the details pane explains.
     await chosen.click();
     await page.keyboard.press('ArrowDown');
-    await page.getByText(/^Regroup: the members settle/).waitFor();
-    expect(await chosen.textContent()).toContain('[RGP] Regroup, stage 2');
+    await page.getByText(/^Regroup is the multistage process/).waitFor();
+    expect(await chosen.textContent()).toContain('[RGP] Regroup stage 2');
 
-    // It can be taken along.
+    // Copy the line.
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.keyboard.press('Control+c');
     await page.getByText('The line was copied.').waitFor();
     expect(await page.evaluate('navigator.clipboard.readText()')).toBe(await chosen.textContent());
 
-    // By its number, with what the line means.
+    // Go to a line by number and check its explanation.
     await page.keyboard.press('Control+g');
     await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.type('1');
@@ -68,7 +68,7 @@ describe('cluster.log', () => {
     await expect.poll(() => chosen.textContent()).toBe(await lines.first().textContent());
     expect(await about.textContent()).toMatch(/^.+\. \([A-Z]-\d+\)/);
 
-    // Only what went wrong.
+    // Filter for warnings and errors.
     await desk.pick('View');
     await page.getByRole('menuitemcheckbox', { name: 'Only Warnings and Errors' }).click();
     await page.getByRole('button', { name: 'Clear Filter' }).waitFor();

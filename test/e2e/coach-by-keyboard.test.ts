@@ -5,9 +5,9 @@ import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { before } from '../support/screens/saves.ts';
 import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
-/** The coach looks at the page five times a second. */
+/** The coach polls the page every 200 ms. */
 const LOOK_MS = 400;
-/** Nobody follows words for longer that lead nowhere. */
+/** The test fails if a step takes this many instructions. */
 const PATIENCE = 40;
 
 const wordsOf = async (page: Page) => (await page.locator('.coach-what').textContent()) ?? '';
@@ -20,12 +20,12 @@ async function withCoachBefore(isMeant: (command: Command) => boolean): Promise<
   return page;
 }
 
-/** Goes where the coach leads and does there, key by key, what he says. */
+/** Focuses the highlighted control, follows the instruction by keyboard and returns its text. */
 async function obey(page: Page): Promise<string> {
   await page.keyboard.press('F9');
   await page.waitForTimeout(LOOK_MS);
   const what = await wordsOf(page);
-  const [, value, inPlace] = /^Type (.+) into “.+”(, in place)?/.exec(what) ?? [];
+  const [, value, inPlace] = /^Type (.+) into “.+”(, replacing)?/.exec(what) ?? [];
   if (inPlace !== undefined) await page.keyboard.press('Control+a');
   if (value === undefined) await page.keyboard.press(/space bar/.test(what) ? 'Space' : 'Enter');
   else await page.keyboard.type(value);
@@ -33,18 +33,18 @@ async function obey(page: Page): Promise<string> {
   return what;
 }
 
-/** A step, what he says on the way, and how he goes on after it. */
+/** Each case has a command, an instruction expected before it (`says`) and one expected after it (`next`). */
 const steps = [
   {
     step: 'configureConnection',
-    says: 'the space bar on “Use the following IP',
+    says: 'the space bar to select “Use the following IP',
     next: '“Local Area Connection 2”',
   },
-  { step: 'formatVolume', says: '“Q:”', next: '“next”' },
-  { step: 'onlineResource', says: 'the space bar on “MSDTC”', next: '“Start”' },
+  { step: 'formatVolume', says: '“Q:”', next: '“Next”' },
+  { step: 'onlineResource', says: 'the space bar to select “MSDTC”', next: '“Start”' },
 ] as const;
 
-it.each(steps)('whoever does with the keys what the coach says gives $step', async ({ step, says, next }) => {
+it.each(steps)('following the coach by keyboard submits $step', async ({ step, says, next }) => {
   const page = await withCoachBefore(({ type }) => type === step);
   const said: string[] = [];
   while (!said.some((one) => one.includes(says)) || !(await wordsOf(page)).includes(next)) {
@@ -56,7 +56,7 @@ it.each(steps)('whoever does with the keys what the coach says gives $step', asy
   await page.context().close();
 });
 
-it('the coach goes on in a context menu, and out of one that is about something else', async () => {
+it('the coach continues in the correct context menu and tells you to close any other', async () => {
   const page = await withCoachBefore(({ type }) => type === 'formatVolume');
   const system = page.getByRole('option', { name: /Disk 0/ });
   while (!(await system.isVisible())) await obey(page);
@@ -64,20 +64,20 @@ it('the coach goes on in a context menu, and out of one that is about something 
   await page.locator('.coach-what', { hasText: 'Press Esc.' }).waitFor();
   await page.keyboard.press('Escape');
   await page.getByRole('option', { name: /Disk 1/ }).press('Shift+F10');
-  await page.locator('.coach-what', { hasText: 'Press “New Partition...”.' }).waitFor();
+  await page.locator('.coach-what', { hasText: 'Select “New Partition...”.' }).waitFor();
   await obey(page);
   await page.getByRole('dialog', { name: 'New Partition Wizard' }).waitFor();
   await page.context().close();
 });
 
-it('the coach closes the status of a connection once its address is set', async () => {
+it('the coach tells you to close the connection status dialog after you set the address', async () => {
   const page = await withCoachBefore(({ type }) => type === 'configureConnection');
   const first = page.getByRole('row').filter({ hasText: 'port NIC1' });
   while (!(await first.isVisible())) await obey(page);
   await first.press('Enter');
   await page.getByRole('dialog', { name: 'Local Area Connection Status' }).waitFor();
   const said: string[] = [];
-  while (said.at(-1) !== 'Press “Close”.') {
+  while (said.at(-1) !== 'Select “Close”.') {
     said.push(await obey(page));
     expect(said.length, said.slice(-4).join('\n')).toBeLessThan(PATIENCE);
   }

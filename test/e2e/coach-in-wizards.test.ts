@@ -3,7 +3,7 @@ import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { before } from '../support/screens/saves.ts';
 import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
-it('the coach tells the name of a resource from the name on the network, which are both called Name', async () => {
+it('the coach distinguishes the resource name from the network name, although both are labeled Name', async () => {
   const session = before(
     (command) => command.type === 'createResource' && command.resourceType === 'Network Name',
   );

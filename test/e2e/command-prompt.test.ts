@@ -7,10 +7,10 @@ import { lookAt } from '../support/screens/looker.ts';
 import { before } from '../support/screens/saves.ts';
 import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
-/** The cluster is built, Exchange is not installed yet. */
+/** The cluster exists, but Exchange is not installed yet. */
 const builtCluster = () => before(({ type }) => type === 'installExchange');
 
-/** What is done, at the prompt and by the menus. */
+/** The commands that both the prompt and the menus must submit. */
 const meant: readonly Command[] = [
   { type: 'pauseNode', node: 'NODE2' },
   { type: 'resumeNode', node: 'NODE2' },
@@ -31,13 +31,13 @@ describe('the command prompt', () => {
     return desk;
   }
 
-  it('pauses, resumes and moves by cluster.exe with the commands of the menus', async () => {
+  it('submits the same pause, resume and move commands from cluster.exe as from the menus', async () => {
     const prompt = await deskOf('NODE1');
     await openPrompt(prompt);
     await type(prompt.page, 'cluster node NODE2 /pause', /NODE2 +2 Paused/);
     await type(prompt.page, 'CLUSTER NODE node2 /RESUME', /NODE2 +2 Up/);
     await type(prompt.page, 'cluster group "cluster group" /moveto:node2', /Moving resource group/);
-    await prompt.page.getByRole('radio', { name: '10 times' }).click();
+    await prompt.page.getByRole('radio', { name: '10×' }).click();
     await printed(prompt.page, /Cluster Group +NODE2 +/);
     const typed = await deeds(prompt.page);
     expect(typed).toEqual(meant);
@@ -50,7 +50,7 @@ describe('the command prompt', () => {
     await menus.page.context().close();
   });
 
-  it('is edited by keyboard: history, Tab, Escape, Ctrl+C, cls, exit', async () => {
+  it('supports history, Tab, Escape, Ctrl+C, cls and exit', async () => {
     const desk = await deskOf('NODE1');
     const { page } = desk;
     const line = await openPrompt(desk);
@@ -73,9 +73,9 @@ describe('the command prompt', () => {
     await printed(page, /\^C/);
     expect(await line.inputValue()).toBe('');
     await type(page, 'cluster group "Cluster Group" /moveto:NODE2 /wait', /Moving resource group/);
-    await page.getByText('Ctrl+C gives the prompt back').waitFor();
+    await page.getByText('Press Ctrl+C to return to the prompt').waitFor();
     await keyboard.press('Control+c');
-    await page.getByText('Ctrl+C gives the prompt back').waitFor({ state: 'detached' });
+    await page.getByText('Press Ctrl+C to return to the prompt').waitFor({ state: 'detached' });
     await type(page, 'cls', null);
     expect((await logText(page)).trim()).toBe('');
     await keyboard.press('Shift+Tab');
@@ -90,7 +90,7 @@ describe('the command prompt', () => {
     await page.context().close();
   });
 
-  it('is whole and accessible at every size and in every language', async () => {
+  it('has no layout or accessibility problems at any size or in any language', async () => {
     const desk = await deskOf('NODE1');
     const { page } = desk;
     await openPrompt(desk);
@@ -103,7 +103,7 @@ describe('the command prompt', () => {
 
 async function openPrompt({ page }: Desk) {
   await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().dblclick();
-  const line = page.getByLabel(/^Command line of NODE1/);
+  const line = page.getByLabel(/^Command line on NODE1/);
   await line.waitFor();
   await expect
     .poll(() => line.evaluate((element) => element === element.ownerDocument.activeElement))
@@ -118,14 +118,14 @@ async function printed(page: Page, what: RegExp): Promise<void> {
   await expect.poll(() => logText(page), { timeout: 60_000 }).toMatch(what);
 }
 
-/** Types a line; waits for what it prints. */
+/** Enters a command line and waits for its output. */
 async function type(page: Page, line: string, prints: RegExp | null): Promise<void> {
   await page.keyboard.type(line);
   await page.keyboard.press('Enter');
   if (prints !== null) await printed(page, prints);
 }
 
-/** The same in Cluster Administrator. */
+/** Performs the same actions in Cluster Administrator. */
 async function byMenu(desk: Desk): Promise<void> {
   const { page } = desk;
   await desk.start('Administrative Tools', 'Cluster Administrator');
@@ -144,7 +144,7 @@ async function byMenu(desk: Desk): Promise<void> {
   await desk.pick('Move Group', 'NODE2');
 }
 
-/** The last three commands of the exported run. */
+/** Returns the last three commands in the exported run. */
 async function deeds(page: Page): Promise<readonly Command[]> {
   const save = await exportRun(page);
   return save.log.slice(-meant.length).map(({ command }) => command);

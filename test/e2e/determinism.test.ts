@@ -8,7 +8,10 @@ import { launch, newPage, pageProblems } from '../support/browser.ts';
 import { recordSolution } from '../support/determinism/record.ts';
 import { wayNames } from '../support/determinism/ways.ts';
 
-/** The engine, the level and the ways of stepping as one script that leaves `determinism` on the page. */
+/**
+ * Bundles the engine, the level and the stepping strategies into a script that defines the global
+ * `determinism`.
+ */
 async function bundleForBrowser(): Promise<string> {
   const built = (await build({
     configFile: false,
@@ -29,8 +32,11 @@ async function bundleForBrowser(): Promise<string> {
   return chunks[0]?.code ?? '';
 }
 
-/** A run must not depend on the JavaScript engine: saves travel, medals are compared, replays are argued about. */
-describe('a log made in Node gives the same hash in Chromium', () => {
+/**
+ * A run must not depend on the JavaScript runtime, because saves are shared and results are verified
+ * elsewhere.
+ */
+describe('a log recorded in Node.js produces the same hash in Chromium', () => {
   let browser: Browser;
   let page: Page;
 
@@ -55,7 +61,7 @@ describe('a log made in Node gives the same hash in Chromium', () => {
     });
   });
 
-  it('and another one when the last command comes a millisecond later', async () => {
+  it('but a different hash if the last command is delayed by one millisecond', async () => {
     const run = recordSolution(levelOne(), 11);
     const late = run.log.with(-1, { ...run.log.at(-1), at: Number(run.log.at(-1)?.at) + 1 } as never);
     const call = [levelOne().id, { ...run, log: late }, wayNames[0]].map((value) => JSON.stringify(value));

@@ -7,20 +7,20 @@ import { newPage, type PlayerSetup, pageProblems, workerBrowser } from '../suppo
 import { Desk } from '../support/screens/desk.ts';
 import { importRun, leaveRoomUndrawn, visit } from '../support/screens/visitor.ts';
 
-/** A level in which every server runs from the start. */
+/** A level that starts with every server running. */
 const AT_WORK = '#/play/17-two-at-work?seed=7';
-/** A laptop's screen at 200 % page zoom, in CSS pixels. */
+/** A laptop screen at 200% page zoom, in CSS pixels. */
 const ZOOMED = { width: 683, height: 384 };
-/** Nothing to press is smaller. */
+/** The minimum size of a pointer target. */
 const TARGET_PX = 24;
 
-describe('at the edges of the screen', () => {
+describe('interface edge cases', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  /** The screen of NODE1. */
+  /** Opens the NODE1 screen. */
   async function screenOfNode(setup: PlayerSetup): Promise<Page> {
     const page = await newPage(browser, { reducedMotion: true, ...setup });
     await leaveRoomUndrawn(page);
@@ -33,7 +33,7 @@ describe('at the edges of the screen', () => {
     return page;
   }
 
-  it('a click on Start opens its menu at 200 % zoom, and each entry can be reached', async () => {
+  it('the Start menu opens at 200% zoom and every item is reachable', async () => {
     const page = await screenOfNode({ viewport: ZOOMED });
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     const entries = page.getByRole('menu').last().getByRole('menuitem');
@@ -56,7 +56,7 @@ describe('at the edges of the screen', () => {
     await page.context().close();
   });
 
-  it('Enter that takes a word of an input method does not run the line at the prompt', async () => {
+  it('pressing Enter to confirm IME input does not run the command line', async () => {
     const page = await screenOfNode({});
     await page.getByRole('button', { name: 'Command Prompt' }).dblclick();
     const line = page.locator('.kvm input').last();
@@ -70,12 +70,12 @@ describe('at the edges of the screen', () => {
     await page.keyboard.type(' taken');
     await page.keyboard.press('Enter');
     await page.getByText('taken', { exact: true }).waitFor();
-    // One line was run, the whole one.
+    // The complete line ran exactly once.
     expect(await page.locator('.prompt-entry.is-typed').allTextContents()).toEqual(['C:\\>echo taken']);
     await page.context().close();
   });
 
-  it('the buttons of a title bar keep their size with forced colours', async () => {
+  it('title bar buttons keep their size in forced colors mode', async () => {
     const page = await screenOfNode({ forcedColors: true });
     await page.getByRole('button', { name: 'Command Prompt' }).dblclick();
     await page.locator('.c-caption-button').first().waitFor();
@@ -89,7 +89,7 @@ describe('at the edges of the screen', () => {
     await page.context().close();
   });
 
-  it('several visits of the room have one sound player', async () => {
+  it('reentering the rack room reuses the audio player', async () => {
     const page = await newPage(browser, { reducedMotion: true });
     await leaveRoomUndrawn(page);
     const players = 'window.Howler?._howls.length ?? 0';
@@ -101,30 +101,30 @@ describe('at the edges of the screen', () => {
       await page.goto(`${inject('baseUrl')}#/course`);
       await page.getByRole('heading', { level: 1 }).waitFor();
     }
-    // A player that is one too many would come with the gesture, a moment later.
+    // A duplicate player would be created shortly after the key press.
     await page.waitForTimeout(500);
     expect(await page.evaluate(players)).toBe(1);
     await page.context().close();
   });
 
-  it('a picture of the room that does not arrive is not put down to WebGL', async () => {
+  it('a failed download of the rack room is not reported as a WebGL problem', async () => {
     const page = await newPage(browser, { reducedMotion: true });
     await leaveRoomUndrawn(page);
     await page.goto(`${inject('baseUrl')}${AT_WORK}`);
-    await page.getByText('The picture of the room did not arrive').waitFor();
+    await page.getByText('The rack room could not be loaded').waitFor();
     expect(await page.getByText('WebGL').count()).toBe(0);
     await page.context().close();
   });
 
-  it('what is done after the end of the run is refused and told', async () => {
+  it('an action after the run has ended is rejected with a message', async () => {
     const level = loadLevel('17-two-at-work');
     if (!level.ok) throw new Error('the level cannot be loaded');
     const session = createSession({ level: level.value, seed: 7 });
     session.advanceTo(ms(level.value.setup.deadlineMs - minutes(1)));
     const page = await visit(browser, inject('baseUrl'));
     await importRun(page, session);
-    await page.getByRole('radio', { name: '60 times' }).click();
-    await page.getByRole('link', { name: 'To the debrief' }).waitFor();
+    await page.getByRole('radio', { name: '60×' }).click();
+    await page.getByRole('link', { name: 'View debrief' }).waitFor();
     await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('The run has ended.').first().waitFor();

@@ -13,20 +13,20 @@ describe('Event Viewer', () => {
     browser = await workerBrowser();
   });
 
-  it("tells a failure's story by itself, from the node that lived on", async () => {
+  it('shows the full sequence of a failover on the surviving node', async () => {
     const page = await visit(browser, inject('baseUrl'));
     await importRun(page, around('fault.struck', THREE_MINUTES_MS));
     const desk = new Desk(page);
     await desk.screenOf('NODE2');
     await desk.start('Administrative Tools', 'Event Viewer');
-    const list = page.getByRole('grid', { name: 'System log of NODE2' });
+    const list = page.getByRole('grid', { name: 'System log on NODE2' });
     await list.getByRole('row').nth(1).waitFor();
     await desk.pick('View');
     await page.getByRole('menuitemcheckbox', { name: 'Oldest First' }).click();
 
-    // What was the first sign? Looked for by keyboard alone.
+    // Find the first symptom by keyboard.
     await page.keyboard.press('Control+f');
-    await page.keyboard.type('no longer hears NODE1');
+    await page.keyboard.type('no longer communicate with NODE1');
     await page.keyboard.press('Enter');
     await page.getByText('Found: 1123').waitFor();
     await page.keyboard.press('Escape');
@@ -35,7 +35,7 @@ describe('Event Viewer', () => {
     const says = () => story.getByLabel('Description:').inputValue();
     expect(await says()).toContain('NODE1');
 
-    // Line by line to what followed: the other node is out, its group comes here and is online.
+    // Step through the later events: the failed node is removed, and its group fails over and comes online.
     const wanted = ['1135', '1153', '1201'];
     for (let steps = 0; wanted.length > 0 && steps < 60; steps += 1) {
       const facts = await story.locator('.k-facts').textContent();
@@ -45,7 +45,7 @@ describe('Event Viewer', () => {
     expect(wanted).toEqual([]);
     expect(await says()).toMatch(/online on this node/);
 
-    // What it means is there as well, with an entry to read on.
+    // The event links to its reference entry.
     await story.getByRole('button', { name: 'Open reference entry V-46' }).click();
     const entry = page.getByRole('dialog', { name: 'Event reference V-46' });
     expect(await entry.textContent()).toContain('Event 1205');
@@ -53,7 +53,7 @@ describe('Event Viewer', () => {
     await entry.waitFor({ state: 'detached' });
     await story.getByRole('button', { name: 'OK' }).click();
 
-    // And of all of it only what is bad, by the filter.
+    // Filter for warnings and errors.
     await desk.pick('View', 'Filter...');
     await page.getByText('Information', { exact: true }).last().click();
     await desk.press('OK');

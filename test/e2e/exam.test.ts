@@ -12,7 +12,7 @@ import { lookAt } from '../support/screens/looker.ts';
 
 const { items } = readStock();
 
-/** Chooses the right answer of the question that is shown. */
+/** Selects the correct answer to the current question. */
 async function answerRight(page: Page): Promise<void> {
   const question = await page.getByRole('heading', { level: 1 }).textContent();
   const { kind, options, text } =
@@ -35,14 +35,14 @@ async function end(page: Page): Promise<void> {
   await sure.getByRole('button', { name: 'End exam' }).press('Enter');
 }
 
-it('an exam is taken by keyboard, passed, and leads to a certificate', async () => {
+it('passing an exam by keyboard earns a certificate', async () => {
   const page = await newPage(await workerBrowser());
   await page.goto(`${inject('baseUrl')}#/practice`);
-  await page.getByRole('link', { name: 'Open: Clusters in brief' }).press('Enter');
+  await page.getByRole('link', { name: 'Open: Cluster fundamentals' }).press('Enter');
   await page.getByRole('button', { name: 'Start exam' }).press('Enter');
   for (let task = 1; task <= 16; task++) {
     await page.getByText(`Task ${task} of 16`).waitFor();
-    // One is left out.
+    // Leave one question unanswered.
     if (task !== 2) await answerRight(page);
     if (task === 3) {
       await page.getByRole('checkbox', { name: 'Mark for review' }).press('Space');
@@ -50,13 +50,13 @@ it('an exam is taken by keyboard, passed, and leads to a certificate', async () 
     }
     if (task < 16) await page.getByRole('button', { name: 'Next' }).press('Enter');
   }
-  await page.getByRole('button', { name: 'Task 3, done, marked' }).waitFor();
+  await page.getByRole('button', { name: 'Task 3, complete, marked for review' }).waitFor();
   await page.getByRole('button', { name: 'End exam' }).press('Enter');
-  await page.getByText('Task 2 is not done yet. After this').waitFor();
+  await page.getByText('Task 2 is incomplete. You cannot change').waitFor();
   await page.keyboard.press('Escape');
   await end(page);
   await page.getByRole('heading', { name: 'Passed', exact: true }).waitFor();
-  // 15 of 16 are 0.9375, and 0.65 is enough.
+  // 15 out of 16 is 0.9375, and the passing threshold is 0.65.
   await page.getByText('946 out of 1000 points').waitFor();
   expect(await page.getByText('Not answered').count()).toBe(1);
   await page.getByRole('checkbox', { name: 'Show only tasks where you lost points (1)' }).press('Space');
@@ -68,21 +68,21 @@ it('an exam is taken by keyboard, passed, and leads to a certificate', async () 
   await page.context().close();
 });
 
-it('an exam goes on after its tab was killed in a room, and its evidence shows what was changed in it', async () => {
+it('an exam resumes after a tab crash during a lab, and tampering with its evidence file is detected', async () => {
   const killed = await newPage(await workerBrowser());
   await killed.goto(`${inject('baseUrl')}#/practice/availability`);
   await killed.getByRole('button', { name: 'Start exam' }).click();
   await killed.getByText('Task 1 of 27').waitFor();
   await answerRight(killed);
-  await killed.getByRole('button', { name: 'Task 26, room' }).click();
-  await killed.getByRole('button', { name: 'Enter the room' }).click();
-  // Nobody has to look for what the room is about.
-  await killed.getByText('The time of the exam keeps running').waitFor();
+  await killed.getByRole('button', { name: 'Task 26, lab' }).click();
+  await killed.getByRole('button', { name: 'Start lab' }).click();
+  // The lab briefing opens automatically.
+  await killed.getByText('The exam timer keeps running').waitFor();
   await killed.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   const clock = async () => Date.parse(`2003-01-01T${await killed.locator('.top-clock dd').textContent()}Z`);
   const began = await clock();
-  await killed.getByRole('radio', { name: '60 times' }).click();
-  // Four minutes are four seconds: by then the run was written down.
+  await killed.getByRole('radio', { name: '60×' }).click();
+  // Four simulated minutes take four seconds, which is long enough for an autosave.
   await expect.poll(clock, { timeout: 120_000 }).toBeGreaterThan(began + 4 * 60_000);
   const crashed = killed.waitForEvent('crash');
   killed.goto('chrome://crash').catch(() => {});
@@ -90,7 +90,7 @@ it('an exam goes on after its tab was killed in a room, and its evidence shows w
 
   const page = await killed.context().newPage();
   await page.goto(`${inject('baseUrl')}#/practice/availability`);
-  await page.getByRole('button', { name: 'Task 1, done' }).waitFor();
+  await page.getByRole('button', { name: 'Task 1, complete' }).waitFor();
   await page.getByRole('button', { name: 'Resume lab' }).click();
   await page.getByRole('button', { name: '☰ Menu' }).click();
   await page.getByRole('button', { name: 'Help and shortcuts' }).waitFor();
@@ -100,8 +100,8 @@ it('an exam goes on after its tab was killed in a room, and its evidence shows w
   await page.getByRole('dialog').getByRole('button', { name: 'Finish lab' }).click();
   await page.getByText('You have finished this lab.').waitFor();
   await end(page);
-  await page.getByRole('heading', { name: 'Failed' }).waitFor();
-  expect(await lookAt(page, 'result of an exam')).toEqual([]);
+  await page.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
+  expect(await lookAt(page, 'exam result')).toEqual([]);
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save evidence file' }).click();
   const text = readFileSync(await (await saving).path(), 'utf8');
@@ -111,7 +111,7 @@ it('an exam goes on after its tab was killed in a room, and its evidence shows w
   await checkEvidence(text);
 });
 
-/** What the command line says of evidence: its exit code, and what it names. */
+/** Runs the `evidence` command and returns its exit code followed by its output. */
 async function verdictOn(text: string): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'evidence-'));
   const lines: string[] = [];
@@ -122,7 +122,7 @@ async function verdictOn(text: string): Promise<string> {
   return `${code} ${lines.join('\n')}`;
 }
 
-/** The evidence as somebody would write it who knows how its checksum is made. */
+/** Modifies an evidence file and recomputes its checksum, as a forger would. */
 function forged(text: string, change: (evidence: Evidence) => void): string {
   const { checksum: _, signature, ...whole } = JSON.parse(text) as Evidence;
   change(whole as Evidence);
@@ -130,18 +130,18 @@ function forged(text: string, change: (evidence: Evidence) => void): string {
 }
 
 async function checkEvidence(text: string): Promise<void> {
-  expect(await verdictOn(text)).toMatch(/^0 [\s\S]*The evidence agrees/);
+  expect(await verdictOn(text)).toMatch(/^0 [\s\S]*Verification succeeded/);
   expect(await verdictOn(text.replace('"begunAt": 1', '"begunAt": 2'))).toMatch(/^2 .*damaged/);
   const forgeries: readonly (readonly [(evidence: Evidence) => void, string])[] = [
-    [({ result }) => Object.assign(result, { points: 900, isPassed: true }), 'Result: marked again'],
-    [({ sitting }) => sitting.tasks.reverse(), 'the seed draws another one'],
     [
-      ({ sitting }) => Object.assign(sitting.tasks[0] ?? {}, { at: 121 * 60_000 }),
-      'after the end of the exam',
+      ({ result }) => Object.assign(result, { points: 900, isPassed: true }),
+      'Result: The recalculated score',
     ],
+    [({ sitting }) => sitting.tasks.reverse(), 'The exam seed selects a different task'],
+    [({ sitting }) => Object.assign(sitting.tasks[0] ?? {}, { at: 121 * 60_000 }), 'after the exam ended'],
     [
       ({ items: keys }) => Object.assign(keys, { [Object.keys(keys)[0] ?? '']: '0'.repeat(16) }),
-      'its key is',
+      'The answer key is different',
     ],
     [({ rooms }) => Object.assign(Object.values(rooms)[0] ?? {}, { log: [], at: 0 }), 'cannot be replayed'],
   ];

@@ -4,7 +4,7 @@ import { hasBrowser } from '../support/find-chromium.ts';
 import { followCoach } from '../support/play/follow-coach.ts';
 
 it.runIf(hasBrowser())(
-  'a new player follows the coach from the title to a medal by keyboard',
+  'a new player follows the coach by keyboard from the title screen to a medal',
   {
     timeout: 240_000,
   },
@@ -17,7 +17,7 @@ it.runIf(hasBrowser())(
       await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await page.getByRole('region', { name: 'Coach' }).waitFor();
-    // Who sees nothing hears what to do, and the key.
+    // Screen readers announce both the instruction and the shortcut key.
     await page
       .getByRole('status')
       .filter({ hasText: 'Drag a cable' })

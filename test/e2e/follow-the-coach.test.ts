@@ -2,12 +2,12 @@ import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 
-/** The coach looks at the page five times a second. */
+/** The coach polls the page every 200 ms. */
 const LOOK_MS = 250;
-/** A person gives up when the same words lead nowhere so often. */
+/** The coach is considered stuck if this many steps repeat the same one or two instructions. */
 const PATIENCE = 40;
 
-/** Where the coach points, what he says, and whether his words lie over the number of users without mail. */
+/** Returns the coach's text, its highlight positions and whether it covers the affected user count. */
 const look = (page: Page) =>
   page.evaluate(() => {
     const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
@@ -28,7 +28,7 @@ const look = (page: Page) =>
     };
   });
 
-/** Presses what is outlined, and types what is to be typed, where it is outlined. */
+/** Clicks the highlighted controls and types any value that the instruction gives. */
 async function obey(page: Page, { what, marks }: Awaited<ReturnType<typeof look>>): Promise<void> {
   for (const { x, y } of marks) await page.mouse.click(x, y);
   const [, value, inPlace] = /^Type (.+) into “.+”(, replacing)?/.exec(what) ?? [];
@@ -37,14 +37,14 @@ async function obey(page: Page, { what, marks }: Awaited<ReturnType<typeof look>
   await page.keyboard.type(value);
 }
 
-it('whoever does literally what the coach says, with the mouse, has a cluster of two nodes', {
+it('following the coach exactly with the mouse builds a two-node cluster', {
   timeout: 400_000,
 }, async () => {
   const page = await newPage(await workerBrowser(), { reducedMotion: true });
   await page.goto(`${inject('baseUrl')}#/brief/01-first-cluster`);
   await page
-    .getByRole('link', { name: 'Enter the room' })
-    .or(page.getByText('Enter the room'))
+    .getByRole('link', { name: 'Enter the rack room' })
+    .or(page.getByText('Enter the rack room'))
     .first()
     .click();
   await page.getByRole('button', { name: 'Yes, show me' }).click();
@@ -53,7 +53,7 @@ it('whoever does literally what the coach says, with the mouse, has a cluster of
 
   const said: string[] = [];
   const reasons: string[] = [];
-  // The first thing that is made in a cluster of two.
+  // MSDTC is the first resource created after the second node joins.
   while (!said.at(-1)?.startsWith('Type MSDTC')) {
     const seen = await look(page);
     if (seen.what !== said.at(-1)) reasons.push(seen.why);

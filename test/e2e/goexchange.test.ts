@@ -11,7 +11,7 @@ import { importRun, visit } from '../support/screens/visitor.ts';
 const offered = (within: Locator) =>
   within.getByRole('radio').evaluateAll((radios) => radios.map((radio) => radio.getAttribute('value')));
 
-/** Goes from event to event until an objective is met. */
+/** Skips to the next event until the objective is met. */
 async function skipUntil(hands: Hands, title: string): Promise<void> {
   const { page } = hands;
   while ((await objectiveDone(hands, title).count()) === 0) {
@@ -20,13 +20,13 @@ async function skipUntil(hands: Hands, title: string): Promise<void> {
   }
 }
 
-it('GOexchange sees one virtual server, ignores the one that fails over, and is licensed anew for it (X-2, X-4, X-5, GX-3, GX-4)', async () => {
+it('GOexchange ignores a virtual server that fails over until it is relicensed (X-2, X-4, X-5, GX-3, GX-4)', async () => {
   const page = await visit(await workerBrowser(), inject('baseUrl'));
   await importRun(page, oneLicence());
   await new Desk(page).screenOf('NODE1');
   const hands = keyboardHands(page);
 
-  // Scenario 1: a virtual server on each node.
+  // Scenario 1: each node hosts one virtual server.
   const setup = await openConsole(hands, 'NODE1', ['All Programs', 'GOexchange', 'GOexchange Setup']);
   await next(hands, setup);
   expect(await offered(setup)).toEqual(['EVS1']);
@@ -39,7 +39,7 @@ it('GOexchange sees one virtual server, ignores the one that fails over, and is 
   await hands.press(button(window, 'OK'));
   await hands.openRow(list, 'Maintenance 1');
   await hands.press(button(window, 'OK'));
-  await tree.getByRole('row', { name: 'NODE1 (Maintenance planned)' }).waitFor();
+  await tree.getByRole('row', { name: 'NODE1 (Maintenance scheduled)' }).waitFor();
   expect(await tree.textContent()).not.toContain('EVS');
 
   // Scenario 2: NODE2 fails before the job begins.
@@ -47,7 +47,7 @@ it('GOexchange sees one virtual server, ignores the one that fails over, and is 
   await hands.selectRow(tree, 'History');
   await hands.openRow(list, 'Maintenance 1');
   const report = await window.getByRole('region', { name: 'Report' }).textContent();
-  expect(report).toMatch(/Completed.*but ignoredEVS2.*Mailbox Store \(EVS1\)/s);
+  expect(report).toMatch(/Completed.*Ignored on this nodeEVS2.*Mailbox Store \(EVS1\)/s);
   expect(report).not.toContain('Store (EVS2)');
   await page.keyboard.press('Escape');
   await hands.command(window, tree, 'NODE1', ['License Wizard...']);
@@ -57,7 +57,7 @@ it('GOexchange sees one virtual server, ignores the one that fails over, and is 
   await hands.press(button(window, 'Finish'));
   await hands.selectRow(tree, 'Jobs');
   await hands.command(window, list, 'Maintenance 1', ['Run Now']);
-  await window.getByText('120 users of EVS2 have no mail').waitFor();
+  await window.getByText('120 users will be unable to access their mailboxes on EVS2').waitFor();
   await answer(hands, window, 'Yes');
   await skipUntil(hands, 'Complete maintenance on the EVS2 stores');
   expect(pageProblems(page)).toEqual([]);

@@ -13,11 +13,11 @@ async function open(hash: string): Promise<Page> {
   return page;
 }
 
-/** Waits until the page of this title is open and has the focus. */
+/** Waits until the topic with this title is open and has focus. */
 const reading = (page: Page, name: string) =>
   page.getByRole('article', { name, exact: true }).locator('h2:focus').waitFor();
 
-it('the handbook is searched, read, and tried in a room that leads back to it', async () => {
+it('a search result opens a topic whose exercise links back to it', async () => {
   const page = await visit(await workerBrowser(), inject('baseUrl'), '#/course');
   await page.getByRole('link', { name: 'Handbook', exact: true }).click();
   await page.getByRole('searchbox', { name: 'Search' }).fill('1049');
@@ -26,17 +26,17 @@ it('the handbook is searched, read, and tried in a room that leads back to it', 
   await reading(page, 'IP address and network name');
   await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
   const figures = () => page.getByRole('banner').textContent();
-  await page.getByRole('button', { name: 'Do it: 1.' }).waitFor();
-  expect(await figures()).toMatch(/without mail\D*500/i);
-  await page.getByRole('button', { name: 'Do it: 1.' }).press('Enter');
-  await expect.poll(figures).toMatch(/without mail\D*0/i);
+  await page.getByRole('button', { name: 'Run: 1.' }).waitFor();
+  expect(await figures()).toMatch(/Affected users\D*500/i);
+  await page.getByRole('button', { name: 'Run: 1.' }).press('Enter');
+  await expect.poll(figures).toMatch(/Affected users\D*0/i);
   await page.getByRole('link', { name: 'Back', exact: true }).click();
   await reading(page, 'IP address and network name');
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });
 
-it('consoles and events open their pages over a run, which waits and stays as it was', async () => {
+it('help for a console or an event opens over the run and pauses it', async () => {
   const page = await open('#/course');
   await importRun(page, around('fault.struck', 180_000));
   const address = page.url();
@@ -71,7 +71,7 @@ it('consoles and events open their pages over a run, which waits and stays as it
   await page.context().close();
 });
 
-it('a debrief leads to the pages about what happened', async () => {
+it('a debrief links to related handbook topics', async () => {
   const page = await open('#/course');
   await importRun(page, won());
   const list = page.getByRole('region', { name: 'Related handbook topics' });
@@ -83,7 +83,7 @@ it('a debrief leads to the pages about what happened', async () => {
   await page.context().close();
 });
 
-it('the words of each drawing fit their boxes, in both languages', async () => {
+it('diagram labels fit their boxes in both languages', async () => {
   const page = await open('#/handbook');
   const tooWide = `[...document.querySelectorAll('.drawing-body ~ text')]
     .filter((text) => text.getBBox().width > text.parentNode.firstChild.getBBox().width - 2)
@@ -99,11 +99,11 @@ it('the words of each drawing fit their boxes, in both languages', async () => {
   await page.context().close();
 });
 
-it('the skills lead to what is to be done today', async () => {
+it('the skills page links to the level recommended for today', async () => {
   const page = await visit(await workerBrowser(), inject('baseUrl'), '#/course');
-  await page.getByRole('link', { name: 'Skills', exact: true }).click();
+  await page.getByRole('link', { name: 'Your skills', exact: true }).click();
   await page.getByRole('meter', { name: 'cabling' }).waitFor();
-  await page.getByRole('link', { name: 'Today: The first five minutes' }).click();
+  await page.getByRole('link', { name: 'Today: Your first failover' }).click();
   await page.getByRole('heading', { level: 1, name: 'Your first failover' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();

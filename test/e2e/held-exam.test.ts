@@ -17,7 +17,7 @@ import { Trainer } from '../support/class/trainer.ts';
 import { lookAt } from '../support/screens/looker.ts';
 import { freePort } from '../support/serve-built-app.ts';
 
-/** How long everybody has who gets no extra time. */
+/** The time available to candidates without extra time. */
 const WINDOW_MS = 60_000;
 
 const { items } = readStock();
@@ -27,7 +27,7 @@ let browser: Browser;
 const trainer = () => new Trainer(server.url);
 
 beforeAll(async () => {
-  // The game has been built by then: the server hands out the same files.
+  // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
   server = new ServerProcess(await freePort(), ['--data', folder]);
   [browser] = await Promise.all([launch(), server.start()]);
@@ -51,14 +51,14 @@ async function sitDown(pin: string, name: string): Promise<Page> {
   return page;
 }
 
-/** Chooses something in the first question that has options to tick. */
+/** Selects an option in the first question that has check boxes or radio buttons. */
 async function answerOne(page: Page): Promise<void> {
   const options = page.locator('.question input');
   while ((await options.count()) === 0) await button(page, 'Next').press('Enter');
   await options.first().press('Space');
 }
 
-/** Answers all questions but one; the first of the eight also solves a room. */
+/** Answers all questions but one. The first candidate also solves a lab. */
 async function takeExam(pin: string, index: number): Promise<Candidate> {
   const candidate = new Candidate(server.url, `Candidate ${index}`);
   await candidate.join(pin);
@@ -85,7 +85,7 @@ async function untilReviewIsDrawn(page: Page, result: HeldResult): Promise<void>
     .toBe(pictures);
 }
 
-it('ten take an exam: one in a tab that is killed, one with extra time, and a question is withdrawn after an appeal', async () => {
+it('an exam with ten candidates handles a tab crash, extra time and a question withdrawn on appeal', async () => {
   const line = trainer();
   await line.logOn(server.password);
   const desk = await signInAsInstructor(browser, server);
@@ -101,7 +101,7 @@ it('ten take an exam: one in a tab that is killed, one with extra time, and a qu
   });
   await desk.goto(`${server.url}/#/trainer/${id}/exam`);
   const [anna, bert] = await Promise.all([sitDown(pin, 'Anna'), sitDown(pin, 'Bert')]);
-  await button(desk, 'Extra time: Bert').press('Enter');
+  await button(desk, 'Extend time: Bert').press('Enter');
   await desk.keyboard.press('Enter');
   await desk.getByRole('cell', { name: '+15' }).waitFor();
 
@@ -115,12 +115,12 @@ it('ten take an exam: one in a tab that is killed, one with extra time, and a qu
   const again = await anna.context().newPage();
   await again.goto(`${server.url}/#/class/${pin}`);
   await again.locator('.question input:checked').waitFor();
-  // Time is up for all but one, whose answers count now.
-  await again.getByRole('heading', { name: 'Failed' }).waitFor();
+  // Time has expired for everyone except Bert, whose answers still count.
+  await again.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
   await answerOne(bert);
   await button(bert, 'End exam').press('Enter');
   await bert.getByRole('dialog').getByRole('button', { name: 'End exam' }).press('Enter');
-  await bert.getByRole('heading', { name: 'Failed' }).waitFor();
+  await bert.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
   const { candidates } = await line.ask<HeldOverview>('GET', `trainer/exams/${id}`);
   expect(candidates).toHaveLength(10);
   const seat = candidates.find(({ name }) => name === 'Bert')?.id;
@@ -142,19 +142,19 @@ it('ten take an exam: one in a tab that is killed, one with extra time, and a qu
   await again.keyboard.type('The question is unclear.');
   await again.keyboard.press('Enter');
   await again.getByText('The instructor has not responded yet.').waitFor();
-  await button(desk, /^Look into it: Anna/).press('Enter');
+  await button(desk, /^Review: Anna/).press('Enter');
   await desk.getByLabel('Your response to the candidate').fill('It is.');
   expect(await lookAt(desk, 'appeal')).toEqual([]);
   await button(desk, 'Withdraw task').press('Enter');
-  await again.getByText('Your exam was marked anew since you last looked.').waitFor();
+  await again.getByText('Your exam has been regraded since your last visit.').waitFor();
   const after = await Promise.all(eight.map((one) => one.result()));
   for (const [index, { evidence }] of after.entries())
     expect(evidence.result.points).toBeGreaterThan(before[index]?.evidence.result.points ?? 1000);
   expect(await evidenceVerdict(after[0]?.evidence, server.url)).toMatch(
-    /^0 [\s\S]*by the key that you have named/,
+    /^0 [\s\S]*Signed with the key that you specified/,
   );
   await check.reload();
-  await check.getByText('Changed: the exam was marked anew').waitFor();
+  await check.getByText('The exam was regraded after this certificate was issued.').waitFor();
   expect(await lookAt(check, 'certificate')).toEqual([]);
   expect(pageProblems(check)).toEqual([]);
 });

@@ -4,13 +4,13 @@ import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { before, fileOf } from '../support/screens/saves.ts';
 import { visit } from '../support/screens/visitor.ts';
 
-/** Gives bytes to *Import a file*, as some editor has saved them. */
+/** Uploads raw bytes through the file import control. */
 async function give(page: Page, buffer: Buffer): Promise<void> {
   const file = { name: 'run.json', mimeType: 'application/json', buffer };
   await page.locator('input[type=file][accept*=json]').setInputFiles(file);
 }
 
-describe('a file that is imported', () => {
+describe('an imported file', () => {
   let browser: Browser;
   let page: Page;
   beforeAll(async () => {
@@ -21,18 +21,18 @@ describe('a file that is imported', () => {
   });
   afterEach(() => page.context().close());
 
-  it('opens although an editor has made UTF-16 of it', async () => {
+  it('opens if it was saved as UTF-16', async () => {
     const save = JSON.stringify(fileOf(before(({ type }) => type === 'createCluster')));
     await give(page, Buffer.from(`\ufeff${save}`, 'utf16le'));
     await page.locator('.top-clock').waitFor();
     expect(pageProblems(page)).toEqual([]);
   });
 
-  it('is refused with the cause', async () => {
+  it('is rejected with an explanation if it is invalid', async () => {
     await give(page, Buffer.from([0x7b, 0xcf, 0xf0]));
     await page.getByRole('alert').getByText('Save the file as UTF-8.').waitFor();
     await give(page, Buffer.from('['.repeat(1_000_000)));
-    await page.getByRole('alert').getByText('nested deeper than 100 levels').waitFor();
+    await page.getByRole('alert').getByText('nested more than 100 levels deep').waitFor();
     expect(pageProblems(page)).toEqual([]);
   });
 });

@@ -6,25 +6,25 @@ import { around, recoveryBefore } from '../support/screens/saves.ts';
 import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 import { openCluster } from '../support/screens/walks/cluster.ts';
 
-/** Drags with the mouse from the middle of one line to the middle of another. */
+/** Drags one row onto another with the mouse. */
 async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
   const [start, end] = [await from.boundingBox(), await to.boundingBox()];
   if (start === null || end === null) throw new Error('There is nothing to drag.');
   await page.mouse.move(start.x + 60, start.y + start.height / 2);
   await page.mouse.down();
-  // Held as long as a slow hand holds it.
+  // Hold the button as a slow user would.
   await page.waitForTimeout(600);
   await page.mouse.move(end.x + 40, end.y + end.height / 2, { steps: 6 });
   await page.mouse.up();
 }
 
-describe('keys, clicks and drags do what they do in the real consoles', () => {
+describe('keyboard and mouse input works as in the real consoles', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('F5 refreshes the list and not the page, groups and resources can be dragged, and a first click takes nothing back', async () => {
+  it('F5 refreshes only the list, groups and resources can be dragged, and a click does not deselect', async () => {
     const page = await visit(browser, inject('baseUrl'));
     const built = around('fault.struck', -300_000);
     await importRun(page, built);
@@ -39,10 +39,10 @@ describe('keys, clicks and drags do what they do in the real consoles', () => {
     await desk.pick('View', 'Refresh');
     expect(await line('EVS1').getAttribute('aria-selected')).toBe('true');
 
-    // A resource goes after the question of the menu, and what the cluster needs stays where it is.
+    // Dragging a resource asks for the same confirmation as the menu command. Core resources cannot be moved.
     await line('Cluster Group').click();
     await drag(page, desk.row('MSDTC'), line('EVS1'));
-    await page.getByText('This is a core resource of the cluster').waitFor();
+    await page.getByText('not allowed on a core cluster resource').waitFor();
     await desk.press('OK');
     await line('EVS1').click();
     await drag(page, desk.row('EVS1 IP Address'), line('Cluster Group'));
@@ -70,7 +70,7 @@ describe('keys, clicks and drags do what they do in the real consoles', () => {
     await page.context().close();
   });
 
-  it('Setup in text mode hears its keys without a click, and says that the drive is empty', async () => {
+  it('text-mode Setup accepts keys without a prior click and reports an empty drive', async () => {
     const page = await visit(browser, inject('baseUrl'));
     await importRun(page, recoveryBefore('restoreNode'));
     await new Desk(page).screenOf('NODE1');

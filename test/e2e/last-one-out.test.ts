@@ -16,13 +16,13 @@ import { pointerHands } from '../support/play/pointer-hands.ts';
 import { lastOneOut, oldServer } from '../support/screens/saves.ts';
 import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
-describe('a virtual server at the end of its life', () => {
+describe('removing and upgrading a virtual server', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('is removed by the menu of its System Attendant, and Exchange by Setup, in level 11', {
+  it('removes the virtual server from the System Attendant menu and uninstalls Exchange in level 11', {
     timeout: 240_000,
   }, async () => {
     const page = await visit(browser, inject('baseUrl'));
@@ -35,7 +35,7 @@ describe('a virtual server at the end of its life', () => {
     await hands.openRow(window.getByRole('treegrid', { name: 'Cluster tree' }), 'Resources');
     const list = window.getByRole('grid').last();
     await hands.command(window, list, 'EVS3 System Attendant', ['Remove Exchange Virtual Server']);
-    await window.getByText(/leaves Active Directory/).waitFor();
+    await window.getByText(/remove the Exchange Virtual Server .* from Active Directory/).waitFor();
     await answer(hands, window, 'Yes');
     await list.getByText('EVS3 System Attendant').waitFor({ state: 'detached' });
 
@@ -58,7 +58,7 @@ describe('a virtual server at the end of its life', () => {
     await page.context().close();
   });
 
-  it('is upgraded from Exchange 2000 by its menu, after Setup has upgraded the idle node, in level 24 (E-77)', {
+  it('upgrades the passive node and then the Exchange 2000 virtual server in level 24 (E-77)', {
     timeout: 240_000,
   }, async () => {
     const page = await visit(browser, inject('baseUrl'));
@@ -73,7 +73,7 @@ describe('a virtual server at the end of its life', () => {
     await answer(hands, page.locator('body'), 'OK');
     await setup.getByText(/^Upgrade: .*Messaging/).waitFor();
     await next(hands, setup);
-    await skipWork(hands, setup.getByText(/upgrade it in Cluster Administrator/));
+    await skipWork(hands, setup.getByText(/In Cluster Administrator, .* upgrade the virtual server/));
     await hands.press(button(setup, 'Finish'));
 
     const opening = await openConsole(hands, 'NODE2', ['Administrative Tools', 'Cluster Administrator']);
@@ -87,7 +87,7 @@ describe('a virtual server at the end of its life', () => {
     await hands.command(window, tree, 'EVS1', ['Move Group', 'NODE2']);
     await lineOf(list, 'Disk S:').filter({ hasText: 'NODE2' }).waitFor();
     await hands.command(window, list, 'EVS1 System Attendant', ['Upgrade Exchange Virtual Server']);
-    await window.getByText(/only on nodes with Exchange Server 2003/).waitFor();
+    await window.getByText(/only nodes running Exchange Server 2003/).waitFor();
     await answer(hands, window, 'Yes');
     const { log } = await exportRun(page);
     expect(log.map(({ command }) => command.type)).toEqual([
@@ -101,7 +101,7 @@ describe('a virtual server at the end of its life', () => {
   });
 });
 
-/** Setup on this node, up to the page on which it is told what to do. */
+/** Opens Exchange Setup on the node and advances to Component Selection. */
 async function openSetup(hands: Hands, node: string): Promise<Locator> {
   const setup = await openConsole(hands, node, ['Exchange CD', 'Setup'], 'Exchange Server 2003 Setup');
   await next(hands, setup);

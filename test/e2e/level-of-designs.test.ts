@@ -13,28 +13,32 @@ import {
 } from '../support/play/moves.ts';
 import { pointerHands } from '../support/play/pointer-hands.ts';
 
-/** A design is told by what a failure does: level 13 from the course map to the loss of the quorum disk. */
-describe('a majority instead of a quorum disk', () => {
+/** Plays level 13 from the course map until the former quorum disk fails. */
+describe('a majority node set', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('is made by the menus of Cluster Administrator, and the failure of the disk is not felt (T-3, Q-5)', {
+  it('is configured in Cluster Administrator and survives the disk failure without downtime (T-3, Q-5)', {
     timeout: 180_000,
   }, async () => {
     const page = await newPage(browser, { reducedMotion: true, viewport: VIEWPORTS.phone });
     const hands = pointerHands(page);
     await page.goto(`${inject('baseUrl')}#/course`);
     await page.getByRole('region', { name: 'Row C: Cluster design' }).waitFor();
-    // On a phone the rows are far below one another; a list at the top leads to them.
-    await hands.press(page.getByRole('navigation', { name: 'Rows' }).getByRole('button', { name: /^Row C/ }));
+    // On a phone, the rows are far apart, so a list at the top links to them.
+    await hands.press(
+      page.getByRole('navigation', { name: 'Chapters' }).getByRole('button', { name: /^Row C/ }),
+    );
     const row = page.getByRole('heading', { name: 'Row C: Cluster design' });
     expect(await row.evaluate((element) => element === element.ownerDocument.activeElement)).toBe(true);
     expect((await row.boundingBox())?.y).toBeLessThan(100);
     await page.setViewportSize(VIEWPORTS.laptop);
-    await hands.press(page.getByRole('link', { name: /^Level 13: A majority over two sites/ }));
-    await hands.press(page.getByRole('link', { name: 'Enter the room' }).or(button(page, 'Enter the room')));
+    await hands.press(page.getByRole('link', { name: /^Level 13: Majority node set across two sites/ }));
+    await hands.press(
+      page.getByRole('link', { name: 'Enter the rack room' }).or(button(page, 'Enter the rack room')),
+    );
 
     await hands.openScreen('NODE1');
     const window = await openConsole(hands, 'NODE1', ['Administrative Tools', 'Cluster Administrator']);
@@ -60,7 +64,7 @@ describe('a majority instead of a quorum disk', () => {
     await hands.press(button(sheet, 'OK'));
     await sheet.waitFor({ state: 'hidden' });
 
-    // It would take its group along when it fails.
+    // Delete the disk resource, or its failure would affect the whole group.
     await hands.selectRow(tree, 'Cluster Group');
     await hands.command(window, list, 'Disk Q:', ['Take Offline']);
     await letTimePass(hands, offlineIn(list, 'Disk Q:'));
@@ -69,9 +73,7 @@ describe('a majority instead of a quorum disk', () => {
 
     const done = objectiveDone(hands, 'Survive the failure of the quorum disk');
     while (!(await done.isVisible())) await hands.press(button(page, 'Next event'));
-    const lost = page
-      .locator('.top-value')
-      .filter({ has: page.getByText('Lost user-minutes', { exact: true }) });
+    const lost = page.locator('.top-value').filter({ has: page.getByText('Downtime', { exact: true }) });
     expect(await lost.textContent()).toMatch(/\D0$/);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();

@@ -13,23 +13,25 @@ const SECOND_WAYS = [
   ['NODE2/hba2', 'ARRAY1/b1'],
 ] as const;
 
-/** A level whose cluster was built before the trainee came. */
-describe('level 02 is played by keyboard', () => {
+/** The setup steps of this level build the cluster before the trainee starts. */
+describe('level 02, played by keyboard', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('from a cluster that works, whose logs are a day old, to a run that Node replays', {
+  it('starts with a working cluster and day-old logs, and produces a run that replays in Node.js', {
     timeout: 300_000,
   }, async () => {
     const page = await newPage(browser, { reducedMotion: true });
     await page.goto(`${inject('baseUrl')}#/play/02-two-of-everything?seed=3`);
     const hands = keyboardHands(page);
-    await page.getByRole('heading', { name: 'Level Two of everything' }).waitFor({ state: 'attached' });
+    await page
+      .getByRole('heading', { name: 'Level Redundant power and storage paths' })
+      .waitFor({ state: 'attached' });
     await setPace(hands, 'Pause');
 
-    // The cluster was formed the day before, and Event Viewer still has it.
+    // Event Viewer shows that the cluster was formed the day before.
     await hands.openScreen('NODE1');
     const viewer = await openConsole(hands, 'NODE1', ['Administrative Tools', 'Event Viewer']);
     const formed = viewer.getByRole('row').filter({ hasText: '1061' }).filter({ hasText: '3/10/05' });
@@ -38,7 +40,7 @@ describe('level 02 is played by keyboard', () => {
 
     for (const [from, to] of SECOND_WAYS) await hands.connect(from, to);
     await objectiveDone(hands, 'Eliminate the single points of failure').waitFor();
-    // From event to event: the strip fails, and a minute later it is known that nobody felt it.
+    // Skip ahead. The power strip fails, and the level ends a minute later with no downtime.
     const toDebrief = page.getByRole('link', { name: 'View debrief' });
     while (!(await toDebrief.isVisible())) await hands.press(button(page, 'Next event'));
     await hands.press(toDebrief);

@@ -7,7 +7,7 @@ import { runProgram } from '../../src/cli/run.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { LmsServer } from '../support/lms/lms-server.ts';
 
-/** What the command writes, in memory. */
+/** Runs the `scorm` command and returns the package contents. */
 async function packed(...words: readonly string[]): Promise<Uint8Array> {
   const folder = mkdtempSync(join(tmpdir(), 'lms-'));
   const lines: string[] = [];
@@ -19,7 +19,7 @@ async function packed(...words: readonly string[]): Promise<Uint8Array> {
   return bytes;
 }
 
-/** Opens the platform as somebody at a computer of his own does. */
+/** Opens the LMS in a new browser context, as if on a different computer. */
 async function sitDown(url: string): Promise<{ readonly page: Page; readonly game: FrameLocator }> {
   const page = await newPage(await workerBrowser(), { reducedMotion: true });
   await page.goto(url);
@@ -29,11 +29,11 @@ async function sitDown(url: string): Promise<{ readonly page: Page; readonly gam
 const core = (lms: LmsServer) =>
   lms.kept?.cmi['core'] as { readonly lesson_status: string; readonly score: { readonly raw: string } };
 
-it('a level is begun in a learning platform, goes on at another computer, and its grade arrives after the line was down', async () => {
+it('a level started in an LMS resumes on another computer and reports its grade after an outage', async () => {
   const lms = new LmsServer(await packed('00-first-five-minutes'), '1.2');
   const url = await lms.open();
   const first = await sitDown(url);
-  await first.game.getByRole('button', { name: 'Enter the room' }).click();
+  await first.game.getByRole('button', { name: 'Enter the rack room' }).click();
   await first.game.getByRole('button', { name: 'Open wiring list' }).click();
   await first.game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
   await first.game.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
@@ -51,11 +51,11 @@ it('a level is begun in a learning platform, goes on at another computer, and it
   lms.isDown = true;
   await game.getByRole('button', { name: 'Open wiring list' }).click();
   await game.getByRole('button', { name: 'Press the power button on NODE2' }).click();
-  await game.getByText('has not yet arrived').waitFor();
+  await game.getByText('has not received your latest result yet').waitFor();
   lms.isDown = false;
   await game.getByText('The learning platform has received your latest result.').waitFor();
-  // Whatever happens in the room slows the clock down again.
-  const hurry = () => game.getByRole('radio', { name: '60 times' }).press('Space');
+  // Each significant event resets the speed.
+  const hurry = () => game.getByRole('radio', { name: '60×' }).press('Space');
   await expect.poll(() => hurry().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');
   expect(core(lms).score.raw).toBe('100');
   expect(pageProblems(page).filter((problem) => !problem.includes('503'))).toEqual([]);

@@ -13,7 +13,7 @@ const LOGGED = frontEnds().log().length;
 const field = (within: Locator, name: string) =>
   within.getByRole('textbox', { name: new RegExp(`^${name}:*$`) });
 
-describe('the wizards of Network Load Balancing Manager', () => {
+describe('the Network Load Balancing Manager wizards', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
@@ -35,7 +35,7 @@ describe('the wizards of Network Load Balancing Manager', () => {
     return { page, hands, window, wizard, open };
   }
 
-  it('make a cluster and its second host by keyboard alone, there and back', async () => {
+  it('keep their input across Back and Next, create a cluster and add a host, by keyboard', async () => {
     const { page, hands, window, wizard, open } = await begin(keyboardHands);
     await open('New...');
     await parameters(hands, wizard);
@@ -44,7 +44,7 @@ describe('the wizards of Network Load Balancing Manager', () => {
     await hands.press(button(wizard, 'Add...'));
     const rule = window.getByRole('dialog', { name: 'Add/Edit Port Rule' });
     await hands.press(button(rule, 'OK'));
-    await refused(wizard, 'Two rules cover the same port');
+    await refused(wizard, 'Two port rules overlap');
     await hands.selectRow(wizard.getByRole('grid', { name: 'Port rules' }), '0');
     await hands.press(button(wizard, 'Remove'));
     await next(hands, wizard);
@@ -57,7 +57,7 @@ describe('the wizards of Network Load Balancing Manager', () => {
     await window.getByRole('row', { name: 'WEB1' }).first().waitFor();
     await open('Add Host...');
     await connect(hands, wizard, 'WEB1');
-    await refused(wizard, 'WEB1 is a host of the cluster already.');
+    await refused(wizard, 'WEB1 is already a host in the NLB cluster.');
     await connect(hands, wizard, '10.1.0.52');
     await next(hands, wizard);
     await refusePriority(hands, wizard);
@@ -66,7 +66,7 @@ describe('the wizards of Network Load Balancing Manager', () => {
     await window.getByRole('menuitem', { name: 'Cluster', exact: true }).click();
     await hands.page
       .getByRole('menuitem', { name: 'New...' })
-      .filter({ hasText: 'The room has a load-balanced cluster alr' })
+      .filter({ hasText: 'supports only one NLB cluster' })
       .waitFor({ timeout: 15_000 });
     await hands.page.keyboard.press('Escape');
     const { log } = await exportRun(page);
@@ -75,13 +75,13 @@ describe('the wizards of Network Load Balancing Manager', () => {
     await page.context().close();
   });
 
-  it('stop where something is wrong, say what, and change nothing when they are cancelled', async () => {
+  it('explain invalid input and change nothing when canceled', async () => {
     const { page, hands, wizard, open } = await begin(pointerHands);
     await open('New...');
     await refused(wizard, 'Specify the IP address.');
     await parameters(hands, wizard);
     await hands.write(field(wizard, 'Full Internet name'), 'mail');
-    await refused(wizard, /is no full Internet name/);
+    await refused(wizard, /is not a fully qualified domain name/);
     await hands.writeAddress(wizard, 'IP address', '10.1.0.51');
     await refused(wizard, /already in use/);
     await parameters(hands, wizard);
@@ -96,11 +96,11 @@ describe('the wizards of Network Load Balancing Manager', () => {
     await hands.press(button(wizard, 'Connect'));
     await wizard.getByText('The specified host cannot be reached.').waitFor();
     await connect(hands, wizard, 'NODE1');
-    await refused(wizard, /is a node of a server cluster/);
+    await refused(wizard, /is a server cluster node/);
     await connect(hands, wizard, 'WEB1');
-    await refused(wizard, /is not in the subnet of the cluster address 10\.9\.0\.50/);
+    await refused(wizard, /is not on the same subnet as the cluster IP address 10\.9\.0\.50/);
     await hands.selectRow(wizard.getByRole('grid', { name: /^Interfaces/ }), 'Local Area Connection 2');
-    await refused(wizard, /has no static address/);
+    await refused(wizard, /does not have a static IP address/);
     await hands.press(button(wizard, 'Cancel'));
     await wizard.waitFor({ state: 'hidden' });
     expect((await exportRun(page)).log).toHaveLength(LOGGED);
@@ -136,7 +136,7 @@ async function connect(hands: Hands, wizard: Locator, host: string): Promise<voi
   await hands.press(button(wizard, 'Connect'));
 }
 
-/** The page says what is wrong and does not go on. */
+/** Asserts that the page shows the error and that Next or Finish is disabled. */
 async function refused(wizard: Locator, why: string | RegExp): Promise<void> {
   await wizard.getByText(why).first().waitFor();
   for (const name of ['Next >', 'Finish']) {
@@ -145,7 +145,7 @@ async function refused(wizard: Locator, why: string | RegExp): Promise<void> {
   }
 }
 
-/** A rule that ends before it begins, and one that tears UDP messages apart (B-14, B-16). */
+/** Checks the errors for a reversed port range and for UDP without affinity (B-14, B-16). */
 async function refuseRules(hands: Hands, wizard: Locator): Promise<void> {
   const rules = wizard.getByRole('grid', { name: 'Port rules' });
   const rule = hands.page.getByRole('dialog', { name: 'Add/Edit Port Rule' });
@@ -160,17 +160,17 @@ async function refuseRules(hands: Hands, wizard: Locator): Promise<void> {
     await hands.write(port('From'), '90');
     await hands.write(port('To'), '80');
   });
-  await refused(wizard, /its end is not below its beginning/);
+  await refused(wizard, /The end port cannot be lower than the start port/);
   await edit(async () => {
     await hands.write(port('To'), '90');
     await hands.press(rule.getByRole('radio', { name: 'UDP' }));
     await hands.choose(rule.getByRole('button', { name: /Affinity/ }), 'None');
   });
-  await refused(wizard, /Without affinity the pieces of one UDP message/);
+  await refused(wizard, /Without affinity, fragments of a UDP datagram/);
   await edit(() => hands.choose(rule.getByRole('button', { name: /Affinity/ }), 'Single'));
 }
 
-/** Each host has a priority of its own (B-11). */
+/** Each host must have a unique priority (B-11). */
 async function refusePriority(hands: Hands, wizard: Locator): Promise<void> {
   const priority = wizard.getByRole('textbox', { name: /^Priority/ });
   await hands.write(priority, '1');

@@ -5,7 +5,7 @@ import { Desk } from '../support/screens/desk.ts';
 import { before as until } from '../support/screens/saves.ts';
 import { goAnew, importRun, LEVEL, visit } from '../support/screens/visitor.ts';
 
-/** Lets no request for the files through until `restore`, as when the line is down. */
+/** Aborts requests for the matching files until `restore` is called, as if the browser were offline. */
 async function lose(page: Page, files: RegExp): Promise<{ restore: () => Promise<void> }> {
   let refused = 0;
   await page.route(files, (route) => {
@@ -14,15 +14,18 @@ async function lose(page: Page, files: RegExp): Promise<{ restore: () => Promise
   });
   return {
     restore: async () => {
-      // What was never asked for has not been lost either.
+      // The test proves nothing unless a request was actually blocked.
       expect(refused).toBeGreaterThan(0);
       await page.unroute(files);
     },
   };
 }
 
-/** A browser may keep it for good that a module failed: each kind of file has to come all the same once the line is back. */
-describe('a file that does not arrive', () => {
+/**
+ * Browsers may cache a failed module import permanently. Every kind of file must still load after
+ * reconnecting.
+ */
+describe('after a failed download', () => {
   let browser: Browser;
   let page: Page;
   beforeAll(async () => {
@@ -41,28 +44,28 @@ describe('a file that does not arrive', () => {
 
   it.each([
     { kind: 'a screen', files: /briefing-screen[^/]*\.js$/ },
-    { kind: 'the texts', files: /en-game[^/]*\.js$/ },
+    { kind: 'a locale file', files: /en-game[^/]*\.js$/ },
     { kind: 'the level', files: /01-first-cluster[^/]*\.js$/ },
-    { kind: 'what several screens share', files: /room[^/]*\.js$/ },
-  ])('$kind comes when the view is built again', async ({ files }) => {
+    { kind: 'a shared chunk', files: /room[^/]*\.js$/ },
+  ])('$kind loads when the view is reloaded', async ({ files }) => {
     const lost = await lose(page, files);
     await go(`#/brief/${LEVEL}`);
     await page.getByRole('button', { name: 'Reload view' }).waitFor();
     await lost.restore();
     await rebuild();
-    await page.getByText('Enter the room').waitFor();
+    await page.getByText('Enter the rack room').waitFor();
   });
 
   it.each([
     { kind: 'the code', files: /consoles[^/]*\.js$/ },
     { kind: 'the style sheet', files: /console-[^/]*\.css$/ },
-  ])('$kind of the servers’ screens comes when the view is built again', async ({ files }) => {
+  ])('$kind for the server screens loads when the view is reloaded', async ({ files }) => {
     await importRun(
       page,
       until((command) => command.type === 'createCluster'),
     );
     const lost = await lose(page, files);
-    await page.getByRole('complementary').getByRole('button', { name: 'Screen of NODE1' }).click();
+    await page.getByRole('complementary').getByRole('button', { name: 'NODE1 screen' }).click();
     await page.getByRole('button', { name: 'Reload view' }).waitFor();
     await lost.restore();
     await rebuild();
@@ -72,7 +75,7 @@ describe('a file that does not arrive', () => {
     expect(styles).toContainEqual(expect.stringMatching(/console-[^/]*\.css$/));
   });
 
-  it('the room’s code comes when the room is entered again', async () => {
+  it('the rack room code loads when the room is reentered', async () => {
     const lost = await lose(page, /scene[^/]*\.js$/);
     await go(`#/play/${LEVEL}?seed=7`);
     await page.locator('.room-unavailable').waitFor();
@@ -83,13 +86,13 @@ describe('a file that does not arrive', () => {
     await roomStands();
   });
 
-  it('the room’s code that a link into the room did not get comes when the page is loaded again', async () => {
+  it('the rack room code for a direct link loads when the page is reloaded', async () => {
     const lost = await lose(page, /scene[^/]*\.js$/);
     await goAnew(page, inject('baseUrl'), `#/play/${LEVEL}?seed=7`);
     const reload = page.locator('.room-unavailable').getByRole('button', { name: 'Reload page' });
     await reload.waitFor();
     await lost.restore();
-    // The wiring list, which takes over from the room, lies above it.
+    // Use the keyboard, because the fallback wiring list covers the button.
     await reload.press('Enter');
     await roomStands();
   });
@@ -97,7 +100,7 @@ describe('a file that does not arrive', () => {
   it.each([
     { kind: 'the code', files: /howler[^/]*\.js$/ },
     { kind: 'the file', files: /sprite\.wav$/ },
-  ])('$kind of the sounds comes with a later gesture', async ({ files }) => {
+  ])('$kind for audio loads on the next user gesture', async ({ files }) => {
     await go(`#/play/${LEVEL}?seed=7`);
     await page.getByRole('radiogroup').waitFor();
     const lost = await lose(page, files);

@@ -9,7 +9,7 @@ import { ServerProcess } from '../support/class/server-process.ts';
 import { lookAt } from '../support/screens/looker.ts';
 import { freePort } from '../support/serve-built-app.ts';
 
-/** Another site than the class server: its page shows the level in a frame that gets no cookies. */
+/** The LMS is on a different site from the class server, so the embedded level receives no cookies. */
 const HOST = 'lms.test';
 
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-lti-'));
@@ -18,7 +18,7 @@ let platform: LtiPlatform;
 let browser: Browser;
 
 beforeAll(async () => {
-  // The game has been built by then: the server hands out the same files.
+  // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
   server = new ServerProcess(await freePort(), ['--data', folder]);
   platform = new LtiPlatform(await freePort(), `${server.url}/`);
@@ -37,23 +37,23 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('a learner without a name plays in a frame of his course, chooses a name and comes back to his seat', async () => {
+it('an anonymous learner plays in a course frame, chooses a name and keeps their seat after a reload', async () => {
   const page = await newPage(browser);
   await page.goto(`${platform.url.replace('127.0.0.1', HOST)}/course`);
   const frame = page.frameLocator('iframe');
   await frame.getByText('Progress synced').waitFor();
-  await frame.getByText('You are #1').waitFor();
+  await frame.getByText('Joined as #1').waitFor();
   await frame.getByRole('button', { name: 'Choose a name' }).click();
   await frame.getByLabel('Your name').fill('Cleo');
   await page.keyboard.press('Enter');
-  await frame.getByText('You are Cleo').waitFor();
+  await frame.getByText('Joined as Cleo').waitFor();
   expect(page.frames()[1]?.url()).toMatch(/#\/class\/\d{6}$/);
   await page.reload();
-  await frame.getByText('You are Cleo').waitFor();
+  await frame.getByText('Joined as Cleo').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 
-it('a learner who gives his run up gets a new one, and not the old one back from the server', async () => {
+it('restarting a level starts a new attempt instead of restoring the old one from the server', async () => {
   const page = await newPage(browser);
   const launched = await platform.launch({ claims: { sub: 'learner-2' } });
   await page.goto(new URL(launched.headers.get('location') ?? '', launched.url).href);
@@ -66,23 +66,23 @@ it('a learner who gives his run up gets a new one, and not the old one back from
       await fetch(`${server.url}/class/seat`, { headers: { authorization: `Bearer ${token}` } })
     ).json();
   };
-  await page.getByRole('radio', { name: '60 times' }).click();
+  await page.getByRole('radio', { name: '60×' }).click();
   await expect.poll(seatToldOf, { timeout: 30_000 }).not.toMatchObject({ now: 0 });
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByText('Restart level').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Start again' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
   await expect.poll(seatToldOf, { timeout: 30_000 }).toMatchObject({ kept: { attempt: 2 }, now: 0 });
   expect(await clock.textContent()).toBe(beginning);
   await page.context().close();
 });
 
-it('a launch that leads nowhere ends at a page that says why', async () => {
+it('a failed launch shows the reason', async () => {
   const page = await newPage(browser);
   const answer = await page.goto(`${server.url}/lti/launch`);
   expect(answer?.status()).toBe(401);
   await page.getByText('Go back to your course and open the link again.').waitFor();
   await page.goto(`${server.url}/#/class?problem=wrongDeployment`);
-  await page.getByText('a deployment that the class server does not know').waitFor();
+  await page.getByText('a deployment that is not registered with the class server').waitFor();
   expect(await lookAt(page, 'no launch')).toEqual([]);
 });
 
@@ -93,7 +93,7 @@ it('a launch works in a frame that has neither cookies nor session storage', asy
   await page.goto(`${platform.url.replace('127.0.0.1', HOST)}/course`);
   await page
     .frameLocator('iframe')
-    .getByText(/^You are /)
+    .getByText(/^Joined as /)
     .waitFor();
   expect(await page.context().cookies()).toEqual([]);
   expect(await page.frames()[1]?.evaluate('window.name')).toBe('');
@@ -103,11 +103,11 @@ it('a launch works in a frame that has neither cookies nor session storage', asy
 it('a launch cannot be completed in a different browser', async () => {
   const page = await newPage(browser);
   await page.goto((await platform.logIn()).headers.get('location') ?? '');
-  await page.getByText('This launch was not started in this browser.').waitFor();
+  await page.getByText('This launch request did not originate in this browser.').waitFor();
   await page.context().close();
 });
 
-it('a teacher sees the missing grade column, can preview the level and still needs the password', async () => {
+it('an instructor is warned of a missing grade column, can preview the level and must still sign in', async () => {
   const claims = {
     sub: 'teacher',
     'https://purl.imsglobal.org/spec/lti/claim/roles': ['Instructor'],
@@ -125,6 +125,6 @@ it('a teacher sees the missing grade column, can preview the level and still nee
   await page.getByRole('link', { name: 'Sign in as instructor' }).press('Enter');
   await (await signIn).getByLabel('Password').waitFor();
   await page.getByRole('link', { name: 'Preview level' }).press('Enter');
-  await page.getByRole('button', { name: 'Enter the room' }).waitFor();
+  await page.getByRole('button', { name: 'Enter the rack room' }).waitFor();
   await page.context().close();
 });

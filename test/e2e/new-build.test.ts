@@ -6,12 +6,12 @@ import { before as until } from '../support/screens/saves.ts';
 import { importRun, LEVEL, visit } from '../support/screens/visitor.ts';
 import { type SecondAddress, secondAddress } from '../support/second-address.ts';
 
-/** Where browsers have service workers, which keep the old files, none would be missing. A name of the LAN has none. */
+/** An insecure LAN origin has no service worker, which would otherwise serve the old files from its cache. */
 const LAN = 'cluster.test';
-/** A page that was loaded just now is not loaded again for want of a file. */
+/** A missing file does not trigger a reload until the page has been open this long. */
 const SETTLED_MS = 10_000;
 
-describe('a page under which the server gets a new build', () => {
+describe('an open page after a new build is deployed', () => {
   let browser: Browser;
   let address: SecondAddress;
   let page: Page;
@@ -35,7 +35,7 @@ describe('a page under which the server gets a new build', () => {
     );
   const settle = () => page.waitForFunction((ms) => performance.now() > ms, SETTLED_MS);
 
-  it('offers to load it when the player comes back to the tab', async () => {
+  it('offers the update when the player returns to the tab', async () => {
     await page.clock.install();
     await page.reload();
     await page.getByRole('main').waitFor();
@@ -46,7 +46,7 @@ describe('a page under which the server gets a new build', () => {
     await isNext();
   });
 
-  it('shows a screen whose files are gone all the same', async () => {
+  it('opens a screen whose old files were removed', async () => {
     await settle();
     address.deploy();
     await page.getByRole('link', { name: 'Settings' }).click();
@@ -54,7 +54,7 @@ describe('a page under which the server gets a new build', () => {
     await isNext();
   });
 
-  it('goes on with the run when a console’s files are gone', async () => {
+  it('continues the run when the old files for a console were removed', async () => {
     await importRun(
       page,
       until((command) => command.type === 'createCluster'),
@@ -64,7 +64,7 @@ describe('a page under which the server gets a new build', () => {
     await page.getByText('15 cables are connected.').waitFor();
     await settle();
     address.deploy();
-    await page.getByRole('complementary').getByRole('button', { name: 'Screen of NODE1' }).click();
+    await page.getByRole('complementary').getByRole('button', { name: 'NODE1 screen' }).click();
     await isNext();
     await page.getByText('15 cables are connected.').waitFor();
     const desk = new Desk(page);

@@ -18,7 +18,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** Another build: its page has another title, and files of the old one are gone. */
+/** Simulates a new build by changing the page title and removing the matching asset. */
 function deploy(title: string, gone: RegExp): void {
   const edit = (file: string, from: RegExp, to: string) => {
     const path = join(folder, file);
@@ -34,7 +34,7 @@ function deploy(title: string, gone: RegExp): void {
   }
 }
 
-/** The builds that the browser has wholly. */
+/** Returns the number of cached builds, or 0 until the service worker is fully active. */
 const builds = (page: Page) =>
   page.evaluate(async () => {
     const { active, installing, waiting } = (await navigator.serviceWorker.getRegistration()) ?? {};
@@ -49,7 +49,7 @@ async function cachedArchives(page: Page): Promise<readonly string[]> {
   return urls.filter((url) => /rules-9-|-8a3d0fce-/.test(url));
 }
 
-it('after a visit the game starts without a server, and a new build takes nothing from an open page', async () => {
+it('the game starts offline after one visit, and a new build does not break an open page', async () => {
   const page = await newPage(await workerBrowser(), { keepsGame: true, reducedMotion: true });
   await page.goto(`${site.url}#/`);
   await expect.poll(() => builds(page), { timeout: 60_000 }).toBe(1);

@@ -6,7 +6,7 @@ import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { lookAt } from '../support/screens/looker.ts';
 import { importRun, visit } from '../support/screens/visitor.ts';
 
-it('on call, users, a colleague and the manager write; she is muted, and a technician is called', async () => {
+it('the on-call pager shows messages, mutes the manager and calls a technician', async () => {
   const session = createSession({ level: levelCalled('38-an-hour'), seed: 2 });
   const { reference } = session.level;
   const call = reference.findIndex(({ command }) => command.type === 'callTechnician');
@@ -14,10 +14,10 @@ it('on call, users, a colleague and the manager write; she is muted, and a techn
   const page = await visit(await workerBrowser(), inject('baseUrl'));
   await importRun(page, session);
   const pager = page.getByRole('region', { name: 'Pager' });
-  await pager.getByText('it cannot open my mailbox').waitFor();
-  await pager.getByText('I have given NODE1 a rest').waitFor();
-  await pager.getByText('Is somebody on it?').waitFor();
-  expect(await pager.getByText('There is no spare').count()).toBe(0);
+  await pager.getByText('it can’t open my mailbox').waitFor();
+  await pager.getByText('NODE1 could use a break').waitFor();
+  await pager.getByText('Is anyone working on this?').waitFor();
+  expect(await pager.getByText('A single failure could cause an outage').count()).toBe(0);
   expect(await lookAt(page, 'on call', '.side-pager')).toEqual([]);
 
   await pager.getByRole('checkbox', { name: 'Mute manager' }).press('Space');

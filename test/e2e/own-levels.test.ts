@@ -14,10 +14,10 @@ beforeAll(async () => {
   browser = await workerBrowser();
 });
 
-/** A level as it was written for the first release. */
+/** A level in the format of the first release. */
 const RELEASED = 'test/released/levels/05-a-log-that-lies';
 
-/** The files of a folder, in a zip as people pack them. */
+/** Zips the files under a top-level folder, as archive tools typically do. */
 function zipOf(folder: string, change: (text: string, name: string) => string = (text) => text): Buffer {
   const files = readdirSync(folder).map((name) => {
     const text = readFileSync(join(folder, name), 'utf8');
@@ -38,7 +38,7 @@ async function openCourse(): Promise<Page> {
   return page;
 }
 
-test('a level from a zip is played and won beside the built-in one of the same name, exported and deleted', async () => {
+test('imports, plays, exports and deletes a level that has the same ID as a built-in level', async () => {
   const page = await openCourse();
   const title = '<b>Mine</b> & “yours”';
   await chooseZip(
@@ -54,7 +54,7 @@ test('a level from a zip is played and won beside the built-in one of the same n
 
   await card.getByRole('link', { name: 'Briefing' }).click();
   await page.getByRole('heading', { name: title }).waitFor();
-  await page.getByRole('button', { name: 'Enter the room' }).click();
+  await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.waitForURL(/#\/play\/own\.00-first-five-minutes/);
   await followCoach(page);
   await page.getByRole('slider', { name: 'Timeline' }).waitFor();
@@ -62,7 +62,7 @@ test('a level from a zip is played and won beside the built-in one of the same n
   await page.goto(`${baseUrl}#/course`);
   await card.getByText('Gold').waitFor();
   // The built-in level has not been played.
-  await page.getByRole('article', { name: 'Your first failover' }).getByText('not won yet').waitFor();
+  await page.getByRole('article', { name: 'Your first failover' }).getByText('Not yet completed').waitFor();
 
   const exported = page.waitForEvent('download');
   await card.getByRole('button', { name: 'Export' }).click();
@@ -78,31 +78,31 @@ test('a level from a zip is played and won beside the built-in one of the same n
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await card.waitFor({ state: 'detached' });
   await page.goto(`${baseUrl}#/play/own.00-first-five-minutes`);
-  await page.getByText('There is no page at #/play/own.00-first-five-minutes').waitFor();
+  await page.getByText('The page #/play/own.00-first-five-minutes was not found').waitFor();
   expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
 });
 
-test('a folder is taken as well, with a question before it replaces what is there, and proved', async () => {
+test('imports a folder, asks before replacing an existing level and validates it', async () => {
   const page = await openCourse();
   const folder = page.getByLabel('Import folder').last();
   await folder.setInputFiles(RELEASED);
   await page.getByText('Custom level 05').waitFor();
   await folder.setInputFiles(RELEASED);
-  await page.getByRole('dialog').getByText('You have this already: A log that lies.').waitFor();
+  await page.getByRole('dialog').getByText('replace your current version of A log that lies.').waitFor();
   await page.getByRole('button', { name: 'Replace' }).click();
   await page.getByText('1 level was imported.').waitFor();
 
   await page.getByRole('button', { name: 'Validate' }).click();
-  const proof = page.getByRole('region', { name: 'Proof' });
+  const proof = page.getByRole('region', { name: 'Validation results' });
   await proof.getByText(/run \d+ of \d+/).waitFor();
   await proof.getByRole('button', { name: 'Stop' }).click();
   await proof.waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Validate' }).click();
-  await proof.getByText('Proved: the solution wins with gold on 25 seeds').waitFor();
+  await proof.getByText('The reference solution earns gold with all 25 tested seeds').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 
-test('mistakes are told with file, line and remedy, and nothing is kept', async () => {
+test('reports errors with the file, line and fix, and imports nothing', async () => {
   const page = await openCourse();
   const wrong = (text: string, name: string) =>
     name === 'level.yaml' ? text.replace('mailUsers: 120', 'mailUsers: 1.000') : text;

@@ -7,8 +7,8 @@ const isRepository = spawnSync('git', ['rev-parse', '--verify', 'HEAD']).status 
 const installed = new InstalledPackage();
 afterAll(() => installed.remove());
 
-/** What is committed, since that is what others get. */
-it.runIf(isRepository)('an install from a git address builds game and program', async () => {
+/** Only committed files are tested, because those are what users install. */
+it.runIf(isRepository)('installing from a Git URL builds the game and the command-line program', async () => {
   const done = await installed.install(`git+${pathToFileURL(process.cwd()).href}`);
   expect(done.code, done.text).toBe(0);
   const won = await installed.run(

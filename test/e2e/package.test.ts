@@ -24,7 +24,7 @@ describe('the package, installed in an empty folder', () => {
   let port: string;
   beforeAll(async () => {
     await build({ configFile: 'scripts/vite/program.config.ts', logLevel: 'warn' });
-    // The game itself was built for all browser tests, which use it meanwhile: no script may build it again.
+    // Skip lifecycle scripts. They would rebuild the game while other browser tests are using it.
     const where = ['--prefix', process.cwd(), '--pack-destination', installed.folder];
     const packed = await installed.run('npm', 'pack', process.cwd(), '--ignore-scripts', ...where);
     expect(packed.code, packed.text).toBe(0);
@@ -36,7 +36,7 @@ describe('the package, installed in an empty folder', () => {
 
   const start = (...words: readonly string[]) => installed.run('npx', 'cluster-room', ...words);
 
-  it('serves a room that can be played, and opens the browser', async () => {
+  it('serves a playable game and opens the browser', async () => {
     const address = await installed.serve('--port', port);
     expect(address).toBe(`http://127.0.0.1:${port}/`);
     await expect.poll(() => installed.opened()).toBe(address);
@@ -49,23 +49,23 @@ describe('the package, installed in an empty folder', () => {
     await page.context().close();
   });
 
-  it('opens the game that runs on its port already', async () => {
+  it('reuses an instance that is already running on the port', async () => {
     const again = await start('--port', port);
-    expect(again).toMatchObject({ code: 0, text: expect.stringContaining('runs already') });
+    expect(again).toMatchObject({ code: 0, text: expect.stringContaining('is already running') });
   });
 
-  it('takes no other port when its own is busy, and says how to choose', async () => {
+  it('suggests --port instead of switching ports when its port is in use', async () => {
     const other = createServer((_request, response) => response.end('something else'));
     await new Promise<void>((done) => other.listen(0, '127.0.0.1', done));
     const busy = (other.address() as AddressInfo).port;
     const refused = await start('--port', String(busy));
     expect(refused.code).toBe(2);
-    expect(refused.text).toContain(`Another program uses port ${busy}.`);
+    expect(refused.text).toContain(`Port ${busy} is already in use by another program.`);
     expect(refused.text).toContain('--port');
     other.close();
   });
 
-  it('wins a level by its solution, and ends as the checkout does for bad input', async () => {
+  it('plays a reference solution and returns the same exit codes as the source checkout', async () => {
     const won = await start('sim', 'play', '01-first-cluster', '--solution');
     expect(won.code, won.text).toBe(0);
     expect((await start('sim', 'play', '01-first-cluster')).code).toBe(1);
@@ -98,7 +98,7 @@ describe('the package, installed in an empty folder', () => {
     const hands = pointerHands(anna);
     await setPace(hands, 'Pause');
     await hands.connect('NODE2/nic1', 'LAN-SW1/3');
-    await setPace(hands, '10 times');
+    await setPace(hands, '10×');
     await hands.openScreen('NODE2');
     await atPrompt(hands, 'NODE2', [['net start clussvc', /start/]]);
     const skipAhead = async () => {

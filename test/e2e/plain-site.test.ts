@@ -10,7 +10,7 @@ import { serveFolder } from '../support/static-site.ts';
 
 const STRICT = { 'Content-Security-Policy': "default-src 'self'" };
 
-/** Has the page write down what the policy forbids, from its first line on. */
+/** Records Content Security Policy violations from the moment the page starts loading. */
 const watchPolicy = (page: Page) =>
   page.addInitScript(`
     window.forbidden = [];
@@ -20,14 +20,14 @@ const watchPolicy = (page: Page) =>
 
 const forbidden = (page: Page) => page.evaluate('window.forbidden');
 
-/** What `vite build` leaves is a folder for any web server. */
-describe('the built game as a plain site', () => {
+/** Any static web server must be able to host the output of `vite build`. */
+describe('the built game as a static site', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('is played below a path with a space, behind the strictest policy', async () => {
+  it('runs under a path that contains spaces and with a strict Content Security Policy', async () => {
     const site = await serveFolder('dist', '/our games/cluster room/', STRICT);
     const page = await newPage(browser);
     await watchPolicy(page);
@@ -49,18 +49,18 @@ describe('the built game as a plain site', () => {
     await page.locator('.parts-picture').first().waitFor();
     expect(await forbidden(page)).toEqual([]);
     expect(pageProblems(page)).toEqual([]);
-    // Whether anything would have been noticed.
+    // Confirm that a violation would have been detected.
     await page.evaluate(`new Image().src = 'data:,'`);
     await expect.poll(() => forbidden(page)).toHaveLength(1);
     await page.context().close();
     await site.close();
   });
 
-  it('says how to start it when it is opened as a file', async () => {
+  it('shows startup instructions when opened from the file system', async () => {
     const page = await newPage(browser);
     await page.goto(pathToFileURL('dist/index.html').href);
     await page.getByText('npx cluster-room').first().waitFor();
-    expect(await page.getByText('nicht als Datei').isVisible()).toBe(true);
+    expect(await page.getByText('nicht als lokale Datei').isVisible()).toBe(true);
     await page.context().close();
   });
 });

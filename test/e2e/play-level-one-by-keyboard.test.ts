@@ -7,10 +7,10 @@ import { playLevelOne } from '../support/play/level-one.ts';
 const SEED = 11;
 const ONE_DIGIT = { minimumFractionDigits: 1, maximumFractionDigits: 1 };
 
-it('level 01 is won by keyboard alone, from the title to the debrief, and its save is the same run in Node', {
+it('level 01 can be completed by keyboard, and its save replays identically in Node.js', {
   timeout: 900_000,
 }, async () => {
-  // With reduced motion the software renderer does not compete with the player for the processor.
+  // Reduced motion keeps the software renderer from competing with the test for CPU time.
   const page = await newPage(await workerBrowser(), { reducedMotion: true });
   await page.goto(inject('baseUrl'));
   const hands = keyboardHands(page);

@@ -12,13 +12,13 @@ import {
   visit,
 } from '../support/screens/visitor.ts';
 
-describe('a run that was put aside', () => {
+describe('an archived run', () => {
   let browser: Browser;
   let page: Page;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
-  /** Of two runs the first, with fifteen cables, was given up for another. */
+  /** Archives a run that has 15 cables by restarting the level. */
   beforeEach(async () => {
     page = await visit(browser, inject('baseUrl'));
     await leaveRoomUndrawn(page);
@@ -31,7 +31,7 @@ describe('a run that was put aside', () => {
     await page.getByText('15 cables are connected.').waitFor();
     await page.getByRole('button', { name: '☰ Menu' }).click();
     await page.getByRole('button', { name: 'Restart level' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Start again' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
     await page.getByText('15 cables are connected.').waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Press the power button on DC1' }).click();
@@ -43,7 +43,7 @@ describe('a run that was put aside', () => {
 
   const list = () => page.locator('.course-aside');
 
-  it('can be opened again, and the other one takes its place', async () => {
+  it('can be reopened, which archives the current run', async () => {
     await list().getByRole('button', { name: 'Open' }).click();
     await page.getByText('15 cables are connected.').waitFor();
     await page.goBack();
@@ -63,9 +63,9 @@ describe('a run that was put aside', () => {
     expect(await list().count()).toBe(0);
   });
 
-  it('leaves the clock standing that runs when one goes back', async () => {
+  it('pauses the current run when the player navigates back', async () => {
     await page.getByRole('link', { name: 'Continue' }).click();
-    await page.getByRole('radio', { name: '60 times' }).click();
+    await page.getByRole('radio', { name: '60×' }).click();
     await page.goBack();
     await page.getByRole('heading', { name: 'Course map' }).waitFor();
     await page.goForward();

@@ -6,12 +6,12 @@ import { launchAsPlayed, newPage, pageProblems, VIEWPORTS } from '../support/bro
 import { LOSE_AND_RESTORE } from '../support/lose-context.ts';
 
 const ROOM = 'window.__room';
-/** A machine that also compiles may take a while for a frame. */
+/** A busy machine can take a long time to render a frame. */
 const PATIENTLY = { timeout: 30_000 } as const;
 const shot = (page: Page): Promise<Buffer> => page.screenshot({ timeout: 120_000 });
 const still = (page: Page): Promise<unknown> => page.evaluate(`${ROOM}.scene.screenshotReady()`);
 
-/** Of a pixel on average, 0 to 255: soft edges differ a little. */
+/** The limit on the mean pixel difference (0 to 255), which allows for antialiasing. */
 const MOST_DIFFERENCE = 1;
 
 interface Place {
@@ -49,13 +49,13 @@ async function clickPort(page: Page, port: string): Promise<void> {
   await page.mouse.click(place.x, place.y);
 }
 
-/** How far two ports are apart on the screen: grows and shrinks with the zoom. */
+/** Returns the screen distance between two ports, as a measure of the zoom level. */
 async function spread(page: Page): Promise<number> {
   const [a, b] = [await at(page, 'LAN-SW1/1'), await at(page, 'FE2/nic1')];
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-/** Fingers on the canvas, as the browser gets them from a touch screen. */
+/** Dispatches a touch gesture. Each step lists the positions of all fingers. */
 async function touch(page: Page, moments: readonly (readonly Place[])[]): Promise<void> {
   const cdp = await page.context().newCDPSession(page);
   for (const [index, fingers] of moments.entries()) {
@@ -70,7 +70,7 @@ async function touch(page: Page, moments: readonly (readonly Place[])[]): Promis
 
 const takeIntents = (page: Page): Promise<unknown> => page.evaluate(`${ROOM}.intents.splice(0)`);
 
-/** Another world: a cable less, and NODE1 starts. */
+/** A modified room model in which one cable is removed and NODE1 is starting. */
 const CHANGED = `(() => {
   const model = ${ROOM}.rooms.failure();
   const unplugged = (port) => port.cable === 'cable:2' ? { ...port, cable: null, link: 'empty', active: false } : port;
@@ -83,7 +83,7 @@ const CHANGED = `(() => {
   };
 })()`;
 
-/** The canvas on its own, with a room and no engine behind it. */
+/** Tests the canvas with a fixed room model and no engine. */
 describe('the rack room canvas', () => {
   let site: Site;
   let browser: Browser;
@@ -113,7 +113,7 @@ describe('the rack room canvas', () => {
     await page.context().close();
   });
 
-  it('paints each drawing as a browser shows it', async () => {
+  it('renders each drawing as the browser does', async () => {
     const page = await newPage(browser);
     await page.goto(`${site.url}drawings.html`);
     for (const zoom of [0.8, 1.3, 3]) {
@@ -124,7 +124,7 @@ describe('the rack room canvas', () => {
     await page.context().close();
   });
 
-  it('looks the same and is wired on after its WebGL context was lost and came back', async () => {
+  it('looks the same and accepts cables after its WebGL context is restored', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     const first = await shot(page);
     await page.evaluate(LOSE_AND_RESTORE);
@@ -138,7 +138,7 @@ describe('the rack room canvas', () => {
     await page.context().close();
   });
 
-  it('shows what happened while its context was away', async () => {
+  it('shows changes made while its WebGL context was lost', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     await page.evaluate(`${ROOM}.scene.update(${CHANGED})`);
     await still(page);
@@ -153,7 +153,7 @@ describe('the rack room canvas', () => {
     await page.context().close();
   });
 
-  it('is wired by dragging, by two clicks, and forgets a cable at Escape', async () => {
+  it('connects ports with a drag or two clicks, and cancels on Escape', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     await drag(page, 'FE2/nic1', 'LAN-SW2/5');
     expect(await takeIntents(page)).toEqual([
@@ -178,7 +178,7 @@ describe('the rack room canvas', () => {
     await page.context().close();
   });
 
-  it('keeps its ports under the pointer after zooming, on every screen', async () => {
+  it('hit-tests ports correctly after zooming at every screen size', async () => {
     for (const viewport of Object.values(VIEWPORTS)) {
       const page = await openRoom(browser, site, 'motion=none', viewport);
       await page.evaluate(`${ROOM}.scene.zoomToPort('NODE2/hba2')`);
@@ -197,7 +197,7 @@ describe('the rack room canvas', () => {
     }
   });
 
-  it('zooms with the wheel about the pointer, and to a device and back with a double click', async () => {
+  it('zooms around the pointer with the wheel and toggles device zoom on double-click', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     const whole = await spread(page);
     const before = await at(page, 'NODE2/nic1');
@@ -214,14 +214,14 @@ describe('the rack room canvas', () => {
     await still(page);
     const close = await spread(page);
     expect(close).toBeGreaterThan(whole * 1.3);
-    // The device that is looked at fills the middle: another double click on it leads back.
+    // The zoomed device fills the center. Double-clicking it again zooms out.
     await page.mouse.dblclick(720, 450);
     await still(page);
     expect(await spread(page)).toBeCloseTo(whole, 0);
     await page.context().close();
   });
 
-  it('is pinched, pushed and double-tapped by fingers', async () => {
+  it('supports pinch, pan and double-tap gestures', async () => {
     const page = await openRoom(browser, site, 'motion=none', VIEWPORTS.phone);
     const whole = await spread(page);
     const apart = (gap: number): readonly Place[] => [
@@ -234,7 +234,7 @@ describe('the rack room canvas', () => {
     expect(pinched / whole).toBeLessThan(4.5);
     expect(await takeIntents(page)).toEqual([]);
     const before = await at(page, 'NODE2/nic1');
-    // Between the racks there is nothing that a finger could take.
+    // Start between the racks, where there is nothing to drag.
     const start = { x: 195, y: 800 };
     await touch(page, [[start], [{ x: start.x + 20, y: start.y }], [{ x: start.x + 60, y: start.y }], []]);
     expect((await at(page, 'NODE2/nic1')).x - before.x).toBeGreaterThan(35);
@@ -246,7 +246,7 @@ describe('the rack room canvas', () => {
     await page.context().close();
   });
 
-  it('draws nothing while nothing happens and motion is reduced', async () => {
+  it('renders no frames while idle with reduced motion', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     const before = await page.evaluate(`${ROOM}.scene.framesDrawn()`);
     await page.waitForTimeout(3000);

@@ -6,7 +6,7 @@ import { LOSE_AND_RESTORE } from '../support/lose-context.ts';
 import { recoveryBefore } from '../support/screens/saves.ts';
 import { exportRun, importRun } from '../support/screens/visitor.ts';
 
-/** A machine that also compiles may take a while for a frame. */
+/** A busy machine can take a long time to render a frame. */
 const PATIENTLY = { timeout: 30_000 } as const;
 
 const PLAYABLE = () => performance.getEntriesByName('room-playable').length > 0;
@@ -22,7 +22,7 @@ const tool = (page: Page, name: string) => page.getByRole('button', { name, exac
 
 const DISK = '[data-disk="dev:NODE1"]';
 
-/** Where something is on the page, told by its label; *Port names* must be on. */
+/** Returns the page position of a label. *Port names* must be turned on. */
 const spotOf = (page: Page, label: string): Promise<Point> =>
   page.locator(label).evaluate((element) => {
     const { x, y } = element.getBoundingClientRect();
@@ -30,7 +30,7 @@ const spotOf = (page: Page, label: string): Promise<Point> =>
   });
 const portAt = (page: Page, port: string): Promise<Point> => spotOf(page, `[data-port="${port}"]`);
 
-/** The labels are put in place with the next frame. */
+/** Labels are positioned on the next frame. */
 const namesArePlaced = async (page: Page): Promise<void> => {
   await expect.poll(async () => (await portAt(page, 'LAN-SW1/16')).y, PATIENTLY).toBeGreaterThan(60);
 };
@@ -44,15 +44,15 @@ async function plug(page: Page, from: string, to: string): Promise<void> {
   await page.mouse.up();
 }
 
-/** The canvas in the built game, with the engine behind it. */
-describe('the room in the game', () => {
+/** Tests the canvas in the built game with the real engine. */
+describe('the rack room in the game', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launchAsPlayed();
   });
   afterAll(() => browser?.close());
 
-  it('is turned, zoomed and labelled from the keyboard', async () => {
+  it('can be rotated, zoomed and labeled by keyboard', async () => {
     const page = await openGame(browser);
     await page.waitForFunction(PLAYABLE);
     const press = async (name: string): Promise<void> => {
@@ -84,7 +84,7 @@ describe('the room in the game', () => {
     await page.context().close();
   });
 
-  it('goes on after its WebGL context was lost and came back', async () => {
+  it('keeps working after its WebGL context is restored', async () => {
     const page = await openGame(browser);
     await page.waitForFunction(PLAYABLE);
     await page.evaluate(LOSE_AND_RESTORE);
@@ -97,7 +97,7 @@ describe('the room in the game', () => {
     await page.context().close();
   });
 
-  it('gives a server a new disk at its front, and cuts the power of one whose button is held', async () => {
+  it('replaces a system disk from the front and turns off a server whose power button is held', async () => {
     const page = await newPage(browser, { reducedMotion: true });
     await page.goto(inject('baseUrl'));
     await importRun(page, recoveryBefore('replaceSystemDisk'));
@@ -110,7 +110,7 @@ describe('the room in the game', () => {
     const disk = await spotOf(page, DISK);
     await page.mouse.click(disk.x, disk.y);
     await page.getByText('A new, blank system disk was installed in NODE1.').first().waitFor();
-    // The disk is no longer dead, so there is nothing to take it by.
+    // Only a failed disk has a click target.
     await expect.poll(() => isHidden(DISK), PATIENTLY).toBe(true);
     const power = await spotOf(page, '[data-power="dev:NODE2"]');
     await page.mouse.move(power.x, power.y);
@@ -128,7 +128,7 @@ describe('the room in the game', () => {
     await page.context().close();
   });
 
-  it('leaves the wiring to the list while its context is away, and is there again when that comes back late', async () => {
+  it('falls back to the wiring list until a lost WebGL context is restored', async () => {
     const page = await openGame(browser);
     await page.waitForFunction(PLAYABLE);
     await page.evaluate(`{
@@ -136,7 +136,7 @@ describe('the room in the game', () => {
       window.taken = canvas.getContext('webgl').getExtension('WEBGL_lose_context');
       taken.loseContext();
     }`);
-    const away = page.getByText('The graphics card has taken the picture');
+    const away = page.getByText('The browser lost access to the graphics card');
     await away.waitFor();
     await page.getByRole('treegrid').or(page.getByRole('grid')).first().waitFor();
     await tool(page, 'Connect NODE1 · NIC1').click();
@@ -154,10 +154,10 @@ describe('the room in the game', () => {
     await page.context().close();
   });
 
-  it('is as sharp as the page after a zoom, and takes cables as before', async () => {
+  it('matches the device pixel ratio after a page zoom and still accepts cables', async () => {
     const page = await openGame(browser);
     await page.waitForFunction(PLAYABLE);
-    /** Pixels of the room's pictures for one of the page. */
+    /** Returns the number of canvas pixels per CSS pixel. */
     const sharpness = () =>
       page.evaluate(`Math.min(...[...document.querySelectorAll('.room-canvas canvas')]
         .filter((canvas) => canvas.width > 1)
@@ -178,10 +178,10 @@ describe('the room in the game', () => {
 });
 
 describe('a browser without WebGL', () => {
-  it('wires by the list, which takes over at once', async () => {
+  it('falls back to the wiring list immediately', async () => {
     const browser = await launchAsPlayed('--disable-gpu', '--disable-3d-apis');
     const page = await openGame(browser);
-    await page.getByText('WebGL is missing').waitFor();
+    await page.getByText('WebGL is not available').waitFor();
     expect(await page.evaluate("document.createElement('canvas').getContext('webgl')")).toBeNull();
     await page.getByRole('treegrid').or(page.getByRole('grid')).first().waitFor();
     await tool(page, 'Connect NODE1 · NIC1').click();

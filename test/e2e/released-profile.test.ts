@@ -4,18 +4,18 @@ import { beforeAll, describe, expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { goAnew, importText, leaveBehind, visit } from '../support/screens/visitor.ts';
 
-/** What a browser held after some evenings with the first release, and what that release wrote as a file of progress. */
+/** Reads a fixture from the first release: its browser storage or an exported progress file. */
 const read = (name: string): string =>
   readFileSync(new URL(`../released/9/${name}.json`, import.meta.url), 'utf8');
 
-describe('who has played the first release', () => {
+describe('a profile from the first release', () => {
   const baseUrl = inject('baseUrl');
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('finds settings, medals, the running game and the debriefs', async () => {
+  it('keeps its settings, medals, unfinished run and debriefs', async () => {
     const page = await visit(browser, baseUrl);
     for (const [key, value] of Object.entries(JSON.parse(read('browser')) as Record<string, unknown>))
       await leaveBehind(page, key, value);
@@ -31,7 +31,7 @@ describe('who has played the first release', () => {
     await page.context().close();
   });
 
-  it('brings a file of progress along', async () => {
+  it('can be imported from a progress file', async () => {
     const page = await visit(browser, baseUrl);
     await importText(page, read('progress'));
     await page.getByText('Your progress and 2 runs were imported.').waitFor();

@@ -4,7 +4,7 @@ import { levelCalled } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { importRun, visit } from '../support/screens/visitor.ts';
 
-it('names the paused node first, and the failure is played again without it', async () => {
+it('the debrief lists the paused node first and replays the failure with that weakness fixed', async () => {
   const level = levelCalled('06-somebody-elses-cluster');
   const forgetful = level.reference.filter(({ command }) => command.type !== 'resumeNode');
   const session = createSession({ level, seed: 1 });
@@ -15,13 +15,13 @@ it('names the paused node first, and the failure is played again without it', as
   await first
     .getByText('A timely fix would have reduced downtime from 103,247 to 856 user-minutes.')
     .waitFor();
-  expect(await first.first().textContent()).toContain('NODE2 was paused from the start.');
+  expect(await first.first().textContent()).toContain('NODE2 was paused (from the start).');
   await first.getByRole('button', { name: 'Try it' }).click();
-  await page.getByRole('button', { name: 'next' }).waitFor();
-  // The failure is a minute away; whoever lets it come is in the debrief with the figure that was told.
-  const debrief = page.getByRole('link', { name: 'To the debrief' });
+  await page.getByRole('button', { name: 'Next event' }).waitFor();
+  // The failure occurs in one minute. The resulting debrief must show the predicted downtime.
+  const debrief = page.getByRole('link', { name: 'View debrief' });
   while (!(await debrief.isVisible())) {
-    await page.getByRole('button', { name: 'next' }).click();
+    await page.getByRole('button', { name: 'Next event' }).click();
     await page.waitForTimeout(50);
   }
   await debrief.click();

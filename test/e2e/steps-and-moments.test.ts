@@ -13,16 +13,18 @@ beforeAll(async () => {
   browser = await workerBrowser();
 });
 
-/** Lets time run fast until something shows; a failure on the way slows it down. */
+/**
+ * Runs at high speed until the locator is visible. Failures reset the speed, so it is selected repeatedly.
+ */
 async function letPass(page: Page, until: Locator): Promise<void> {
-  const fast = page.getByRole('radio', { name: '60 times' });
+  const fast = page.getByRole('radio', { name: '60×' });
   while (!(await until.isVisible())) {
     if (!(await fast.isChecked())) await fast.click();
     await page.waitForTimeout(100);
   }
 }
 
-test('a trainee sees steps tick, the failover that held, the medal, and what comes next', async () => {
+test('a trainee sees step progress, the successful failover, the medal and the next level', async () => {
   const level = loadLevel('00-first-five-minutes');
   if (!level.ok) throw new Error('the level cannot be loaded');
   const session = createSession({ level: level.value, seed: 7 });
@@ -33,22 +35,22 @@ test('a trainee sees steps tick, the failover that held, the medal, and what com
   session.submit({ type: 'connectCable', cableKind: 'lan', from: 'NODE2/nic1', to: 'LAN-SW1/4' });
   await importRun(page, session);
 
-  const now = page.getByRole('region', { name: 'Now' });
+  const now = page.getByRole('region', { name: 'Current objective' });
   await now.getByText('1 of 2', { exact: true }).waitFor();
   await now.getByText('Turn on NODE2 and let it join the cluster').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
-  // A room that cannot be drawn opens the wiring list by itself.
+  // The wiring list opens automatically when the rack room cannot be rendered.
   await page.getByRole('button', { name: 'Press the power button on NODE2' }).click();
-  await letPass(page, now.getByText('A server has died, and the users have their mail again'));
+  await letPass(page, now.getByText('Survive the failure of a server'));
   await letPass(page, page.getByText('NODE1 failed, and NODE2 took over automatically.'));
   await now.getByText('You have met all objectives.').waitFor();
   await page.getByText('You completed the level.').waitFor();
 
   await page.getByRole('link', { name: 'View debrief' }).click();
-  const next = page.getByRole('region', { name: 'What next' });
-  await next.getByText('This level builds on “The first five minutes”, which you have completed.').waitFor();
-  await next.getByRole('link', { name: 'Go to “First cluster”' }).waitFor();
-  // The room's code was kept away on purpose.
+  const next = page.getByRole('region', { name: 'Up next' });
+  await next.getByText('This level builds on “Your first failover”, which you have completed.').waitFor();
+  await next.getByRole('link', { name: 'Go to “Build your first cluster”' }).waitFor();
+  // Ignore download errors, because the test deliberately blocks the rack room code.
   expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
 });

@@ -7,18 +7,17 @@ import { around, before as until } from '../support/screens/saves.ts';
 import { importRun, visit } from '../support/screens/visitor.ts';
 
 const MARKUP = '<img src=x onerror="document.title=1">';
-/** Names may hold no angle brackets, but what stands for them elsewhere. */
+/** Names cannot contain angle brackets, but they can contain HTML entities. */
 const ESCAPED = '&lt;b&gt;Marked&lt;/b&gt;';
 const SECOND_MS = 1000;
 
-/** The shown clock in seconds since midnight. */
+/** Returns the displayed time in seconds since midnight. */
 async function clockOf(page: Page): Promise<number> {
   const text = (await page.locator('.top-clock dd').textContent()) ?? '';
   const [h = 0, m = 0, s = 0] = text.split(':').map(Number);
   return h * 3600 + m * 60 + s;
 }
 
-/** What may go wrong around a run, and what is left of the run then. */
 describe('a running game', () => {
   let browser: Browser;
   let page: Page;
@@ -30,7 +29,7 @@ describe('a running game', () => {
   });
   afterEach(() => page.context().close());
 
-  it('goes on after a reload where it was, and loses at most the last second', async () => {
+  it('resumes after a reload and loses at most one second', async () => {
     await importRun(
       page,
       until((command) => command.type === 'createCluster'),
@@ -39,16 +38,17 @@ describe('a running game', () => {
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('15 cables are connected.').waitFor();
     await page.getByRole('button', { name: 'Names and addresses' }).click();
-    await page.getByRole('radio', { name: '10 times' }).click();
+    await page.getByRole('radio', { name: '10×' }).click();
     const begun = await clockOf(page);
     await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(begun + 20);
     const [left, leftAt] = [await clockOf(page), Date.now()];
     await page.reload();
     await page.getByText('15 cables are connected.').waitFor();
-    // At ten times the pace a second that is lost is ten of the level, and the page may have lived on until it was left.
+    // At 10x speed, each real second is ten simulated seconds. The clock may also have run until the page
+    // unloaded.
     const lag = 10 * (1 + (Date.now() - leftAt) / SECOND_MS);
     expect(Math.abs((await clockOf(page)) - left)).toBeLessThanOrEqual(lag);
-    // What was looked up stays open, and a key closes it.
+    // The Names and addresses panel stays open, and its shortcut key closes it.
     const address = page.getByRole('button', { name: 'Copy 10.1.0.31' });
     await address.waitFor();
     await page.keyboard.press('p');
@@ -80,12 +80,12 @@ describe('a running game', () => {
     expect(pageProblems(page)).toEqual([]);
   });
 
-  it('outlives a console that cannot be drawn, and the console can be opened again', async () => {
+  it('survives a console rendering error and can reopen the console', async () => {
     await importRun(
       page,
       until((command) => command.type === 'createCluster'),
     );
-    // A console comes in a file of its own: without it, drawing the window throws.
+    // Each console is a separate chunk. Blocking it makes the window throw while rendering.
     await page.route(/disk-management.*\.js/, (route) => route.abort('internetdisconnected'));
     const desk = new Desk(page);
     await desk.screenOf('NODE1');
@@ -94,7 +94,7 @@ describe('a running game', () => {
       .getByText('Disk Management has stopped working. The servers and your game are not affected.')
       .waitFor();
     const at = await clockOf(page);
-    await page.getByRole('radio', { name: '10 times' }).click();
+    await page.getByRole('radio', { name: '10×' }).click();
     await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(at + 5);
     await page.unroute(/disk-management.*\.js/);
     await desk.press('Reopen');

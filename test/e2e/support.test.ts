@@ -16,7 +16,7 @@ const BAD = `<!doctype html><html lang="en"><head><title>Bad</title></head><body
   <button type="button" style="position:absolute;left:9px;top:400px;width:30px;height:30px"></button>
   <div style="width:3000px">wide</div></main></body></html>`;
 
-/** The checks of the other browser tests are themselves checked: each has to see what it is there for. */
+/** Verifies that the checks used by the other browser tests detect the problems they are meant to find. */
 describe('browser test support', () => {
   let browser: Browser;
   let page: Page;
@@ -35,13 +35,13 @@ describe('browser test support', () => {
     expect(renderer).toContain('WebGL 2');
   });
 
-  it('finds nothing in a sound page', async () => {
+  it('reports no problems on a valid page', async () => {
     await page.setContent(GOOD);
     expect(await layoutProblems(page)).toEqual([]);
     expect(await axeViolations(page)).toEqual([]);
   });
 
-  it('sees each kind of layout problem', async () => {
+  it('detects each kind of layout problem', async () => {
     await page.setContent(BAD);
     const found = (await layoutProblems(page)).join('\n');
     expect(found).toContain('the page scrolls sideways');
@@ -50,12 +50,12 @@ describe('browser test support', () => {
     expect(found).toContain('smaller than 24 px: button "i"');
   });
 
-  it('sees a button without a name', async () => {
+  it('detects a button without an accessible name', async () => {
     await page.setContent(BAD);
     expect((await axeViolations(page)).join('\n')).toContain('button-name');
   });
 
-  it('keeps what goes wrong in a page', async () => {
+  it('records console errors and uncaught exceptions', async () => {
     const broken = await newPage(browser);
     await broken.setContent('<script>console.error("first"); throw new Error("second")</script>');
     await expect.poll(() => pageProblems(broken)).toEqual(['console: first', 'uncaught: second']);

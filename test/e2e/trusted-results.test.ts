@@ -56,7 +56,7 @@ async function finishedCandidate(pin: string): Promise<Page> {
   await candidate.submitLabs(() => ({ entries: [], now: 1, hash: '0'.repeat(16) }));
   await candidate.act(0, { act: 'finish' });
   const page = await joinAs(pin, 'Carla');
-  await press(instructor, /^Let in/);
+  await press(instructor, /^Admit/);
   return page;
 }
 
@@ -68,10 +68,10 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
     at: null,
     do: { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } },
   });
-  await instructor.getByRole('cell', { name: 'users without mail' }).waitFor();
+  await instructor.getByRole('cell', { name: 'outage' }).waitFor();
   await press(anna, /Menu/);
   await press(anna, 'Restart level');
-  await confirm(anna, 'Start again');
+  await confirm(anna, 'Restart');
   await press(instructor, '2 attempts by Anna');
   await instructor.getByText(/Attempt 1: restarted or undone.*Injected faults:\s1/).waitFor();
   await instructor.getByText(/Attempt 2: in progress.*Injected faults:\s1/).waitFor();
@@ -85,23 +85,23 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   );
 });
 
-it('a denied request for a taken name costs neither trainee their seat', async () => {
+it('both trainees keep their seats when a request for a name in use is denied', async () => {
   const { pin, anna } = await openClass();
   await trainer.ask('POST', 'join', { pin, name: 'Bert' });
   await joinClass(anna, server, pin, 'bert');
   await instructor.getByRole('button', { name: 'Deny Bert' }).waitFor();
-  await instructor.getByRole('row', { name: /Bert.*not begun/ }).waitFor();
+  await instructor.getByRole('row', { name: /Bert.*not started/ }).waitFor();
   expect(await lookAt(instructor, 'seat request')).toEqual([]);
   await press(instructor, 'Deny Bert');
   await anna.getByText('Your request was not approved').waitFor();
   await press(anna, 'Change name');
-  await anna.getByText('You are Anna').waitFor();
+  await anna.getByText('Joined as Anna').waitFor();
   await press(instructor, 'Lock admission');
   await instructor.getByRole('button', { name: 'Unlock admission' }).waitFor();
   await (await joinAs(pin, 'Dora')).getByRole('alert').getByText('Admission is locked').waitFor();
 });
 
-it('a new sitting withholds the review, and waits for a decision on unverifiable labs', async () => {
+it('a new exam session withholds the review and waits for a decision on unverifiable labs', async () => {
   await instructor.getByLabel('Exam', { exact: true }).selectOption('availability');
   await press(instructor, 'Create session');
   const carla = await finishedCandidate(await shownPin(instructor));
@@ -141,11 +141,11 @@ it('an exam that was finished offline survives a reload and is then submitted', 
   await anna.route(`${server.url}/class/**`, (route) => route.abort());
   await press(anna, 'End exam');
   await confirm(anna, 'End exam');
-  await anna.getByText('Leave this page open').waitFor();
+  await anna.getByText('Keep this page open').waitFor();
   await anna.reload();
-  await anna.getByText('Leave this page open').waitFor();
+  await anna.getByText('Keep this page open').waitFor();
   await anna.unrouteAll();
-  await anna.getByRole('heading', { name: 'Failed' }).waitFor();
+  await anna.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
 });
 
 it('the join form says who will see the name', async () => {

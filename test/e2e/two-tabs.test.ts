@@ -12,7 +12,9 @@ const unplug = async (page: Page, port: string) => {
   await page.getByRole('button', { name: `Unplug ${port}`, exact: true }).click();
 };
 
-/** A name of the LAN is no secure context: no locks, no `crypto.subtle`. The browser finds the loopback under it. */
+/**
+ * A LAN origin is not a secure context, so it has no Web Locks or `crypto.subtle`. The name maps to loopback.
+ */
 const LAN = 'cluster.test';
 
 describe.each([
@@ -47,13 +49,13 @@ describe.each([
     return page;
   };
 
-  it('keep the medals of both', async () => {
+  it('keep the medals earned in both', async () => {
     const other = await openTab('#/course');
     const levels = ['02-two-of-everything', '20-glass-doors'];
     await importRun(one, almostWon('02-two-of-everything'));
     await importRun(other, almostWon('20-glass-doors'));
     for (const page of [one, other]) {
-      await page.getByRole('radio', { name: '10 times' }).click();
+      await page.getByRole('radio', { name: '10×' }).click();
       await page.getByRole('link', { name: 'View debrief' }).waitFor();
     }
     const mastered = '.course-card[data-mastered=true]';
@@ -64,12 +66,12 @@ describe.each([
     }
   });
 
-  it('hand the run over when the one that plays it is closed, and again when it crashes', async () => {
+  it('transfer the run when the active tab closes or crashes', async () => {
     expect(await one.evaluate('"locks" in navigator')).toBe(hasLocks);
     await importRun(one, halfWay());
     const other = await openTab(`#/play/${LEVEL}`);
     await elsewhere(other).waitFor();
-    // What happens now is not yet known to the other tab.
+    // The other tab has not loaded the following change.
     await one.getByRole('button', { name: 'Open wiring list' }).click();
     await unplug(one, 'NODE1 · NIC1');
     await one.getByText('15 cables are connected.').waitFor();
@@ -90,7 +92,7 @@ describe.each([
     );
   });
 
-  it('give the run to the one in which the player wants to go on', async () => {
+  it('transfer the run to the tab in which the player chooses to continue', async () => {
     await importRun(one, halfWay());
     const other = await openTab(`#/play/${LEVEL}`);
     await other.getByRole('button', { name: 'Continue here' }).click();
@@ -99,7 +101,7 @@ describe.each([
     await one.getByRole('button', { name: 'Continue here' }).click();
     await inRoom(one);
     await elsewhere(other).waitFor();
-    // Who looks at the course map plays no longer.
+    // Opening the course map releases the run.
     await one.evaluate('location.hash = "#/course"');
     await inRoom(other);
     expect((await exportRun(other)).log).toHaveLength(halfWay().log().length);

@@ -76,7 +76,7 @@ it('a class seat continues, and the instructor can debrief runs from both releas
   const trainer = new Trainer(server.url);
   await trainer.logOn(center.password);
   await go(`#/class/${center.class.pin}`);
-  await page.getByRole('radio', { name: '10 times' }).click();
+  await page.getByRole('radio', { name: '10×' }).click();
   await expect
     .poll(async () => (await trainer.desks(center.class.id)).at(-1)?.attempts, { timeout: 60_000 })
     .toMatchObject([{ doubt: null, simVersion: simVersion + 1 }]);
@@ -88,7 +88,7 @@ it('a class seat continues, and the instructor can debrief runs from both releas
     .nth(center.desks.length - 1)
     .waitFor();
   await page
-    .getByRole('link', { name: /Open the debrief/ })
+    .getByRole('link', { name: /Open debrief/ })
     .first()
     .click();
   await page.getByText('Gold').first().waitFor();

@@ -12,13 +12,13 @@ import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
 const PASSWORD = 'Heart-8eat';
 
-describe('the cluster itself, from another name to its removal and a new one', () => {
+describe('the cluster lifecycle', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('is renamed, re-addressed, removed, created and extended by the dialogs and wizards', async () => {
+  it('renames, readdresses, removes, creates and extends a cluster through dialogs and wizards', async () => {
     const page = await visit(browser, inject('baseUrl'));
     const session = lastNodeStanding();
     await importRun(page, session);
@@ -40,7 +40,7 @@ describe('the cluster itself, from another name to its removal and a new one', (
   });
 });
 
-/** All that was finished, and nothing of what was cancelled. */
+/** Canceled dialogs must not add any commands. */
 const meant = [
   { type: 'renameCluster', name: 'POST' },
   { type: 'offlineResource', resource: 'Cluster IP Address' },
@@ -60,7 +60,7 @@ const meant = [
   { type: 'addNode', node: 'NODE2', password: PASSWORD },
   { type: 'shutDownComputer', node: 'NODE4' },
   { type: 'addNode', node: 'NODE3', password: PASSWORD },
-  // Refused when its turn comes.
+  // This command is rejected because NODE4 is off by then.
   { type: 'addNode', node: 'NODE4', password: PASSWORD },
 ];
 
@@ -69,7 +69,7 @@ const partsOf = (window: Locator) => ({
   list: window.getByRole('grid'),
 });
 
-/** The cluster's other name is stored; the old one stays on the network until Cluster Name is online anew. */
+/** Renames the cluster. The old name stays on the network until Cluster Name is restarted. */
 async function rename(hands: Hands): Promise<void> {
   const before = windowCalled(hands, 'Cluster Administrator - [MAILCLUS]');
   const { tree } = partsOf(before);
@@ -91,11 +91,14 @@ async function rename(hands: Hands): Promise<void> {
   await hands.write(name, 'POST');
   await hands.press(button(dialog, 'OK'));
   const after = windowCalled(hands, 'Cluster Administrator - [POST]');
-  await after.getByRole('alertdialog').getByText('keeps the name MAILCLUS on the network').waitFor();
+  await after.getByRole('alertdialog').getByText('continue to use the network name MAILCLUS').waitFor();
   await answer(hands, after, 'OK');
 }
 
-/** The address is a property of Cluster IP Address, which has to be offline for that. The menu bar acts on the half that is worked in. */
+/**
+ * Changes the cluster IP address, which requires taking its resource offline. Also checks that the menu bar
+ * acts on the active pane.
+ */
 async function changeAddress(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator - [POST]');
   const { tree, list } = partsOf(window);
@@ -133,14 +136,14 @@ async function changeAddress(hands: Hands): Promise<void> {
 const lineWith = (list: Locator, name: string, state: string) =>
   list.getByRole('row', { name }).filter({ has: list.page().getByText(state, { exact: true }) });
 
-/** Evicting the last node asks twice about what is lost (N-32, N-33). */
+/** Evicts the last node and checks both warnings (N-32, N-33). */
 async function removeCluster(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator - [POST]');
   const { tree } = partsOf(window);
   const evict = () => hands.command(window, tree, 'NODE1', ['Evict Node']);
   await evict();
   const box = window.getByRole('alertdialog');
-  await box.getByText('NODE1 is the last node: the cluster POST is removed with it').waitFor();
+  await box.getByText('NODE1 is the last node. Evicting it removes cluster POST').waitFor();
   await box.getByText('Exchange is still installed on NODE1').waitFor();
   await answer(hands, window, 'No');
   await evict();
@@ -181,14 +184,14 @@ async function createCluster(hands: Hands): Promise<void> {
   await goOn(hands, wizard, 'IP Address');
   for (const [address, why] of [
     ['10.1.0.10', 'The IP address is already in use.'],
-    ['10.9.0.30', /does not belong to a public network/],
+    ['10.9.0.30', /is not on any of the cluster's public networks/],
   ] as const) {
     await hands.writeAddress(wizard, 'IP address', address);
     await refused(wizard, why);
   }
   await hands.writeAddress(wizard, 'IP address', '10.1.0.30');
   await goOn(hands, wizard, 'Cluster Service Account');
-  await refusedAll(hands, wizard, field(wizard, 'User name'), [['nobody', /no such account/]]);
+  await refusedAll(hands, wizard, field(wizard, 'User name'), [['nobody', /The account was not found/]]);
   await hands.write(field(wizard, 'User name'), 'svc-cluster');
   await account(hands, wizard);
   await goBack(hands, wizard, 5);
@@ -202,13 +205,13 @@ async function createCluster(hands: Hands): Promise<void> {
   await windowCalled(hands, 'Cluster Administrator - [NEWCLUS]').waitFor();
 }
 
-const ANALYSED = /^(Everything checked fits|There are warnings)/;
+const ANALYSED = /^(All checks passed|The analysis completed with warnings)/;
 
-/** The password of the service account, which is asked for in both wizards. */
+/** Completes the service account password page, which both wizards have. */
 async function account(hands: Hands, wizard: Locator): Promise<void> {
   const password = wizard.getByLabel('Password', { exact: true });
   await refusedAll(hands, wizard, password, [
-    ['', /Enter the password of the account svc-cluster/],
+    ['', /Enter the password for svc-cluster/],
     ['wrong', 'The password is incorrect.'],
   ]);
   await hands.write(password, PASSWORD);
@@ -223,7 +226,7 @@ async function chooseQuorum(hands: Hands, wizard: Locator): Promise<void> {
   await dialog.waitFor({ state: 'hidden' });
 }
 
-/** What the wizard does takes simulated time; then it is closed. */
+/** Skips ahead until the wizard finishes its work, then closes it. */
 async function work(hands: Hands, wizard: Locator, heading: string): Promise<void> {
   await goOn(hands, wizard, heading);
   expect(await button(wizard, 'Cancel').isDisabled()).toBe(true);
@@ -233,7 +236,7 @@ async function work(hands: Hands, wizard: Locator, heading: string): Promise<voi
   await wizard.waitFor({ state: 'hidden' });
 }
 
-/** Three computers in one go, each of which begins when the one before is done; the last is off by then, and the others stay. */
+/** Adds three nodes in sequence. The last is shut down before its turn, and the other two still join. */
 async function addNodes(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator - [NEWCLUS]');
   const { tree } = partsOf(window);
@@ -283,7 +286,7 @@ async function addNodes(hands: Hands): Promise<void> {
   await skipWork(hands, wizard.getByText('Done. Click Next to continue.'));
   await wizard.getByText('Windows is not running on NODE4.').first().waitFor();
   await goOn(hands, wizard, /Completing/);
-  await wizard.getByText('Not every computer could be added.').waitFor();
+  await wizard.getByText('One or more computers could not be added.').waitFor();
   await hands.press(button(wizard, 'Finish'));
   await tree.getByRole('row', { name: 'NODE3' }).first().waitFor();
   expect(await tree.getByRole('row', { name: 'NODE4' }).count()).toBe(0);

@@ -26,7 +26,10 @@ function doAll(session: Session, commands: readonly Command[]): Session {
   return session;
 }
 
-/** An account without any role in Exchange, logged on at a server, which it may be given first. */
+/**
+ * Returns commands that create an account with no Exchange role, run `first`, and log the account on to the
+ * node.
+ */
 const logOn = (node: string, name: string, first: readonly Command[] = []): readonly Command[] => [
   {
     type: 'createUser',
@@ -42,8 +45,8 @@ const logOn = (node: string, name: string, first: readonly Command[] = []): read
 ];
 
 /**
- * Level 11 with its three virtual servers offline on NODE1, which alone has Exchange. NODE3 is no node any more, with a
- * plain user at it; at NODE2 is one who administers that computer and nothing else.
+ * Returns level 11 with all three virtual servers offline on NODE1, the only node that still has Exchange.
+ * NODE3 is evicted and has a standard user logged on. The user on NODE2 is only a local administrator.
  */
 function oneExchangeLeft(): Session {
   const session = createSession({ level: levelCalled('11-the-last-one-out'), seed: 7 });
@@ -62,19 +65,19 @@ function oneExchangeLeft(): Session {
   ]);
 }
 
-/** Level 12 with somebody without a role at NODE2. */
+/** Level 12, with a user who has no Exchange role logged on to NODE2. */
 const plainUserAtNode2 = () => doAll(fullServer(), logOn('NODE2', 'eva'));
 
-/** Level 08 with the clock of its second server far off. */
+/** Level 08, with the clock on NODE2 one hour ahead. */
 const lostStranger = () => doAll(withStranger(), [{ type: 'setClock', node: 'NODE2', aheadSeconds: 3_600 }]);
 
-describe('wizards of Exchange', () => {
+describe('the Exchange wizards', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  /** The run in a browser, with what was done there in the end. */
+  /** Opens the run in a browser, performs the steps and returns the commands that they submitted. */
   async function play(session: Session, steps: (hands: Hands) => Promise<void>) {
     const page: Page = await visit(browser, inject('baseUrl'));
     await importRun(page, session);
@@ -85,19 +88,19 @@ describe('wizards of Exchange', () => {
     return log.slice(session.log().length).map(({ command }) => command);
   }
 
-  it('Setup stops at what is not prepared, and prepares nothing when it is cancelled', async () => {
+  it('Setup reports missing preparation and changes nothing when canceled', async () => {
     const deeds = await play(lostStranger(), async (hands) => {
       await hands.openScreen('NODE1');
       await refusedAt(hands, 'NODE1', [
-        ['Typical', 'Prerequisites', /ForestPrep has not been run/],
-        ['DomainPrep', 'Prerequisites', /ForestPrep has not been run/],
+        ['Typical', 'Prerequisites', /Run ForestPrep first/],
+        ['DomainPrep', 'Prerequisites', /Run ForestPrep first/],
       ]);
       await forestPrep(hands);
       await hands.openScreen('NODE2');
       await refusedAt(hands, 'NODE2', [['Typical', 'Prerequisites', /not a member of the domain/]]);
       await joinDomain(hands);
     });
-    // The log keeps what was asked for and refused.
+    // The log includes rejected commands.
     expect(deeds).toMatchObject([
       { type: 'joinDomain', node: 'NODE2' },
       { type: 'disconnectCable', port: 'NODE2/nic1' },
@@ -105,7 +108,7 @@ describe('wizards of Exchange', () => {
     ]);
   });
 
-  it('Setup stops at who is logged on, at the service, at too many virtual servers and at those of the last node', async () => {
+  it('Setup checks permissions, the Cluster service, the virtual server limit and removal from the last node', async () => {
     const deeds = await play(oneExchangeLeft(), refuseNodes);
     expect(deeds).toMatchObject([
       ...['EVS1', 'EVS2', 'EVS3'].map((group) => ({ type: 'moveGroup', group, to: 'NODE4' })),
@@ -113,7 +116,7 @@ describe('wizards of Exchange', () => {
     ]);
   });
 
-  it('delegate and move mailboxes, forward, back, cancelled and with what their pages refuse', async () => {
+  it('the delegation and mailbox move wizards validate input and support Back and Cancel', async () => {
     const deeds = await play(plainUserAtNode2(), async (hands) => {
       await hands.openScreen('NODE2');
       await delegateWithoutRole(hands);
@@ -128,30 +131,33 @@ describe('wizards of Exchange', () => {
   });
 });
 
-const NO_ROLE = /is not an Exchange Full Administrator of the organization/;
+const NO_ROLE = /does not have the Exchange Full Administrator role for the organization/;
 
-/** What Setup says on each node of a cluster that Exchange has nearly left. */
+/** Checks the Setup errors on each node when only one node still has Exchange. */
 async function refuseNodes(hands: Hands): Promise<void> {
   await hands.openScreen('NODE3');
   await refusedAt(hands, 'NODE3', [
-    ['Typical', 'Prerequisites', /eva is no administrator of NODE3/],
-    ['DomainPrep', 'Prerequisites', /eva is no administrator of NODE3/],
+    ['Typical', 'Prerequisites', /eva is not an administrator on NODE3/],
+    ['DomainPrep', 'Prerequisites', /eva is not an administrator on NODE3/],
   ]);
   await hands.openScreen('NODE2');
   await refusedAt(hands, 'NODE2', [['Typical', 'Prerequisites', NO_ROLE]]);
   await hands.openScreen('NODE4');
   await refusedAt(hands, 'NODE4', [
-    ['Typical', 'Prerequisites', /as many Exchange virtual servers as it may have/],
+    ['Typical', 'Prerequisites', /already has the maximum number of Exchange Virtual Servers/],
   ]);
   await hands.openScreen('NODE1');
   await refusedAt(hands, 'NODE1', [
     ['Typical', null, 'Exchange is already installed on this computer.'],
-    ['Remove', 'Prerequisites', /NODE1 has the virtual server EVS1/],
+    ['Remove', 'Prerequisites', /NODE1 hosts the virtual server EVS1/],
   ]);
   await lastOfAll(hands);
 }
 
-/** Exchange cannot leave its last node while there are virtual servers, wherever they are, nor without the service (E-71). */
+/**
+ * Exchange cannot be removed from its last node while any virtual server exists or the Cluster service is
+ * stopped (E-71).
+ */
 async function lastOfAll(hands: Hands): Promise<void> {
   const setup = await toComponents(hands, 'NODE1');
   await chooseAction(hands, setup, 'Remove');
@@ -162,14 +168,17 @@ async function lastOfAll(hands: Hands): Promise<void> {
     ['EVS1', 'EVS2', 'EVS3'].map((group) => [`cluster group ${group} /moveto:NODE4`, /NODE4/] as const),
   );
   await letTimePass(hands, setup.getByText(/NODE1 is the last node with Exchange/));
-  await refused(setup, /virtual server EVS1 still exists/);
+  await refused(setup, /Remove the virtual server EVS1 first/);
   await atPrompt(hands, 'NODE1', [['cluster node NODE1 /stop', /NODE1/]]);
-  await letTimePass(hands, setup.getByText(/The Cluster service does not run on this computer/));
-  await refused(setup, /The Cluster service does not run on this computer/);
+  await letTimePass(hands, setup.getByText(/the Cluster service is not running on this computer/));
+  await refused(setup, /the Cluster service is not running on this computer/);
   await cancel(hands, setup);
 }
 
-/** Computer Name Changes: no domain named, a clock that Kerberos does not take (F-31), no way to the domain. */
+/**
+ * Checks Computer Name Changes with an empty domain name, excessive clock skew (F-31) and no network
+ * connection.
+ */
 async function joinDomain(hands: Hands): Promise<void> {
   const window = await openConsole(hands, 'NODE2', ['Control Panel', 'System'], 'System Properties');
   await hands.press(window.getByRole('tab', { name: 'Computer Name' }));
@@ -181,7 +190,7 @@ async function joinDomain(hands: Hands): Promise<void> {
   await hands.press(button(changes, 'OK'));
   await window
     .getByRole('alertdialog')
-    .getByText(/The clock of NODE2 is 60 minutes off/)
+    .getByText(/The clock on NODE2 differs from the domain time by 60 minutes/)
     .waitFor();
   await answer(hands, window, 'OK');
   await hands.press(button(hands.page.getByRole('complementary'), 'Open wiring list'));
@@ -196,7 +205,7 @@ async function joinDomain(hands: Hands): Promise<void> {
   await cancel(hands, changes);
 }
 
-/** The wizard opens for everybody; what the user may not change keeps it from going on (E-35). */
+/** Any user can open the wizard, but it blocks changes that they lack permission to make (E-35). */
 async function delegateWithoutRole(hands: Hands): Promise<void> {
   const path = ['Administrative Tools', 'Active Directory Users and Computers'];
   const window = await openConsole(hands, 'NODE2', path);
@@ -209,7 +218,7 @@ async function delegateWithoutRole(hands: Hands): Promise<void> {
   await cancel(hands, wizard);
 }
 
-/** Exchange Administration Delegation Wizard: somebody has to stay Exchange Full Administrator (E-35). */
+/** Runs the delegation wizard. At least one Exchange Full Administrator must remain (E-35). */
 async function delegate(hands: Hands): Promise<void> {
   const path = ['Administrative Tools', 'Active Directory Users and Computers'];
   const window = await openConsole(hands, 'NODE1', path);
@@ -224,7 +233,7 @@ async function delegate(hands: Hands): Promise<void> {
   const list = wizard.getByRole('listbox', { name: 'Users and groups:' });
   await list.getByRole('option').first().click();
   await hands.press(button(wizard, 'Remove'));
-  await refused(wizard, /nobody would be Exchange Full Administrator/);
+  await refused(wizard, /is the only Exchange Full Administrator/);
   await cancel(hands, wizard);
   await open();
   await hands.press(button(wizard, 'Add...'));
@@ -247,7 +256,7 @@ async function delegate(hands: Hands): Promise<void> {
   await wizard.waitFor({ state: 'hidden' });
 }
 
-/** Exchange Task Wizard: more than there are cannot be typed; a server without another store, and times of day. */
+/** Runs the Exchange Task Wizard and checks the errors for a missing destination store and invalid times. */
 async function moveMailboxes(hands: Hands): Promise<void> {
   const window = await openConsole(hands, 'NODE1', [
     'All Programs',
@@ -272,7 +281,7 @@ async function moveMailboxes(hands: Hands): Promise<void> {
   await goOn(hands, wizard, 'Move Mailbox');
   const server = wizard.getByRole('button', { name: /^Server|Server$/ });
   await hands.choose(server, 'EVS1');
-  await refused(wizard, /has no store/);
+  await refused(wizard, /The store .*was not found/);
   await hands.choose(server, 'EVS2');
   await goOn(hands, wizard, 'Corrupted Messages');
   await goOn(hands, wizard, 'Task Schedule');
@@ -283,7 +292,7 @@ async function moveMailboxes(hands: Hands): Promise<void> {
   ]);
   await hands.write(field(wizard, 'Begin at'), '23:00');
   await hands.press(wizard.getByRole('checkbox', { name: /^Cancel the task/ }));
-  await refusedAll(hands, wizard, field(wizard, 'Cancel at'), [['', /is not a time of day/]]);
+  await refusedAll(hands, wizard, field(wizard, 'Cancel at'), [['', /is not a valid time/]]);
   await hands.press(wizard.getByRole('checkbox', { name: /^Cancel the task/ }));
   await goOn(hands, wizard, /Completing/);
   await goBack(hands, wizard, 4);
@@ -294,7 +303,9 @@ async function moveMailboxes(hands: Hands): Promise<void> {
   await wizard.waitFor({ state: 'hidden' });
 }
 
-/** One action after the other, each with the page that the refusal is on; null = Component Selection itself. */
+/**
+ * Selects each Setup action and expects an error on the given page. A `null` page means Component Selection.
+ */
 async function refusedAt(
   hands: Hands,
   node: string,
@@ -310,7 +321,7 @@ async function refusedAt(
   await cancel(hands, setup);
 }
 
-/** ForestPrep has a page of its own, which asks who is to administer Exchange. */
+/** ForestPrep has an extra page that asks for the Exchange administrator account. */
 async function forestPrep(hands: Hands): Promise<void> {
   const setup = await toComponents(hands, 'NODE1');
   await chooseAction(hands, setup, 'ForestPrep');

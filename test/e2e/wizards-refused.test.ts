@@ -9,13 +9,13 @@ import { Desk } from '../support/screens/desk.ts';
 import { brokenCluster } from '../support/screens/saves.ts';
 import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
-describe('dialogs and wizards of Cluster Administrator where little is well', () => {
+describe('Cluster Administrator dialogs and wizards in a degraded cluster', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('say what keeps them from a node that is gone, off or without storage, and do nothing', async () => {
+  it('explain why an evicted, stopped or disconnected node cannot be used, and change nothing', async () => {
     const page = await visit(browser, inject('baseUrl'));
     const session = brokenCluster();
     await importRun(page, session);
@@ -35,7 +35,9 @@ describe('dialogs and wizards of Cluster Administrator where little is well', ()
 
 const ERRORS_FOUND = 'The configuration analysis found errors. Review the details.';
 
-/** Open Connection: a message box for each computer through which no cluster answers (C-12). */
+/**
+ * Open Connection shows a specific error for each computer that cannot provide a cluster connection (C-12).
+ */
 async function refuseConnections(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator');
   const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
@@ -52,7 +54,7 @@ async function refuseConnections(hands: Hands): Promise<void> {
   }
 }
 
-/** Select Computer of New Server Cluster. */
+/** Checks the Select Computer page of the New Server Cluster Wizard. */
 async function refuseFirstNode(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator');
   const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
@@ -69,7 +71,9 @@ async function refuseFirstNode(hands: Hands): Promise<void> {
   await cancel(hands, wizard);
 }
 
-/** Add Nodes: computers that cannot be listed, and one that can, but whose analysis finds errors. */
+/**
+ * Checks the Add Nodes Wizard with two ineligible computers and one that fails the configuration analysis.
+ */
 async function refuseMoreNodes(hands: Hands): Promise<void> {
   const window = windowCalled(hands, 'Cluster Administrator');
   const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
@@ -95,7 +99,7 @@ async function refuseMoreNodes(hands: Hands): Promise<void> {
   await cancel(hands, wizard);
 }
 
-/** Move Group, as long as no other node can have the group: the menu says why. */
+/** The Move Group menu explains why no other node can host the group. */
 async function refuseMoves(hands: Hands): Promise<void> {
   const unconnected = windowCalled(hands, 'Cluster Administrator');
   await hands.press(button(unconnected, 'Open Connection...'));

@@ -14,7 +14,7 @@ import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 
 const ATTENDANT = 'EVS1 System Attendant';
 
-/** Everything stands but the System Attendant, and the data disk is no resource any more. */
+/** Returns a run just before the System Attendant is created, with the data disk resource deleted. */
 function withoutDisk(): Session {
   const session = before((command) => command.type === 'createResource' && command.resource === ATTENDANT);
   const does = (command: Command) => {
@@ -27,7 +27,7 @@ function withoutDisk(): Session {
   return session;
 }
 
-/** Cluster Administrator in the hands of a trainee. */
+/** An open Cluster Administrator window and the driver that operates it. */
 interface Place {
   readonly hands: Hands;
   readonly window: Locator;
@@ -41,7 +41,7 @@ describe('wizards and dialogs for groups and resources', () => {
     browser = await workerBrowser();
   });
 
-  it('refuse what is wrong, keep what was typed, change nothing when cancelled and make what was meant', async () => {
+  it('validate and retain input, change nothing when canceled and submit the expected commands', async () => {
     const page = await visit(browser, inject('baseUrl'));
     const session = withoutDisk();
     const { length } = session.log();
@@ -72,7 +72,7 @@ describe('wizards and dialogs for groups and resources', () => {
   });
 });
 
-/** All that was finished, and nothing of what was cancelled. */
+/** Canceled dialogs must not add any commands. */
 const meant = [
   { type: 'createGroup', group: 'Shares', description: 'File shares', preferredOwners: ['NODE2'] },
   { type: 'createResource', resource: 'Shares IP', parameters: { address: '10.1.0.40' } },
@@ -147,7 +147,7 @@ async function newGroup({ hands, window, tree }: Place): Promise<void> {
   await tree.getByRole('row', { name: 'Shares' }).first().waitFor();
 }
 
-/** The last button, and OK to what it says. */
+/** Clicks Finish and dismisses the confirmation. */
 async function finish({ hands, window }: Pick<Place, 'hands' | 'window'>, wizard: Locator): Promise<void> {
   await hands.press(button(wizard, 'Finish'));
   await answer(hands, window, 'OK');
@@ -172,7 +172,7 @@ async function toDependencies(hands: Hands, wizard: Locator, chosen: readonly st
   if (chosen.length > 0) await hands.takeOver(wizard, 'Available resources', chosen);
 }
 
-/** What the first page refuses whatever the type, and a Network Name as well (G-10). */
+/** Checks the name and resource type errors on the first page (G-10). */
 async function resourceNames(place: Place): Promise<void> {
   const { hands } = place;
   const wizard = await begin(place, 'Shares', 'Network Name', 'Shares Name');
@@ -200,7 +200,7 @@ async function ipAddress(place: Place): Promise<void> {
   expect(await button(wizard, 'Finish').isDisabled()).toBe(true);
   for (const [address, why] of [
     ['10.1.0.30', 'The IP address is already in use.'],
-    ['10.9.0.40', /does not belong to a public network/],
+    ['10.9.0.40', /is not on any of the cluster's public networks/],
   ] as const) {
     await hands.writeAddress(wizard, 'Address', address);
     await refused(wizard, why);
@@ -240,7 +240,7 @@ async function transactionCoordinator(place: Place): Promise<void> {
   await cancel(place.hands, wizard);
 }
 
-/** Types that Windows brings along. */
+/** Checks the resource types that are built into Windows. */
 async function plainTypes(place: Place): Promise<void> {
   const { hands } = place;
   const spooler = await begin(place, 'Shares', 'Print Spooler', 'Spooler');
@@ -272,7 +272,7 @@ async function plainTypes(place: Place): Promise<void> {
   await hands.write(field(share, 'Share name'), 'Public');
   await refusedAll(hands, share, field(share, 'Path'), [
     ['', 'Specify the path.'],
-    ['Public', 'Public is not a full path'],
+    ['Public', 'Public is not valid. Enter a full path'],
   ]);
   await hands.write(field(share, 'Path'), 'C:\\Public');
   await refusedAll(hands, share, field(share, 'Share name'), [
@@ -287,7 +287,7 @@ async function plainTypes(place: Place): Promise<void> {
   await finish(place, share);
 }
 
-/** The pages of programs and scripts, which are cancelled here. */
+/** Checks the Generic Application and Generic Script pages, then cancels. */
 async function programPages(place: Place): Promise<void> {
   const { hands } = place;
   const application = await begin(place, 'Shares', 'Generic Application', 'Tool');
@@ -297,18 +297,23 @@ async function programPages(place: Place): Promise<void> {
   await hands.write(field(application, 'Command line'), 'tool.exe');
   await refused(application, 'Specify the current directory.');
   await refusedAll(hands, application, field(application, 'Current directory'), [
-    ['Tools', 'Tools is not a full path'],
+    ['Tools', 'Tools is not valid. Enter a full path'],
   ]);
   await cancel(hands, application);
   const script = await begin(place, 'Shares', 'Generic Script', 'Script');
   await toDependencies(hands, script);
   await goOn(hands, script, 'Generic Script Parameters');
   await refused(script, 'Specify the script file path.');
-  await refusedAll(hands, script, field(script, 'Script filepath'), [['a.vbs', 'a.vbs is not a full path']]);
+  await refusedAll(hands, script, field(script, 'Script filepath'), [
+    ['a.vbs', 'a.vbs is not valid. Enter a full path'],
+  ]);
   await cancel(hands, script);
 }
 
-/** A disk that is a resource already, and the one that is not; without it the System Attendant has nothing to lie on. */
+/**
+ * Checks that the System Attendant requires a disk and that a disk cannot be added twice, then adds the data
+ * disk.
+ */
 async function physicalDisk(place: Place): Promise<void> {
   const { hands } = place;
   const attendant = await begin(place, 'EVS1', 'Microsoft Exchange System Attendant', ATTENDANT);
@@ -326,18 +331,20 @@ async function physicalDisk(place: Place): Promise<void> {
   await spoolFolder(place);
 }
 
-/** The page of a Print Spooler, which only shows when there is a disk to depend on. */
+/** Checks the Print Spooler Parameters page, which is reachable only with a disk dependency. */
 async function spoolFolder(place: Place): Promise<void> {
   const { hands } = place;
   const wizard = await begin(place, 'EVS1', 'Print Spooler', 'Spooler');
   await toDependencies(hands, wizard, ['EVS1 Network Name', 'Disk S:']);
   await goOn(hands, wizard, 'Print Spooler Parameters');
   await refused(wizard, 'Specify the spool folder.');
-  await refusedAll(hands, wizard, field(wizard, 'Spool folder'), [['Spool', 'Spool is not a full path']]);
+  await refusedAll(hands, wizard, field(wizard, 'Spool folder'), [
+    ['Spool', 'Spool is not valid. Enter a full path'],
+  ]);
   await cancel(hands, wizard);
 }
 
-/** Change Group and Move Group. */
+/** Checks Change Group and Move Group. */
 async function groupsOfResources({ hands, window, tree, list }: Place): Promise<void> {
   await hands.selectRow(tree, 'Shares');
   await shareProperties({ hands, window, list });
@@ -361,14 +368,14 @@ async function groupsOfResources({ hands, window, tree, list }: Place): Promise<
   await hands.command(window, tree, 'Shares', ['Move Group', 'NODE1']);
 }
 
-/** Properties ▸ Parameters of a share. */
+/** Edits the Parameters tab of a File Share resource. */
 async function shareProperties({ hands, window, list }: Omit<Place, 'tree'>): Promise<void> {
   const sheet = window.getByRole('dialog', { name: 'Public Properties' });
   await hands.command(window, list, 'Public', ['Properties']);
   await hands.press(sheet.getByRole('tab', { name: 'Parameters' }));
   for (const [path, why] of [
     ['', 'Specify the path.'],
-    ['Public', 'Public is not a full path'],
+    ['Public', 'Public is not valid. Enter a full path'],
   ] as const) {
     await hands.write(field(sheet, 'Path'), path);
     await sheet.getByText(why).first().waitFor();

@@ -23,7 +23,10 @@ import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 /** No shared disk has a signature yet. */
 const bareDisks = () => before(({ type }) => type === 'initialiseDisk');
 
-/** The cluster stands without MSDTC; NODE2 lacks two components of Windows, and its Cluster service is stopped. */
+/**
+ * Returns a run in which MSDTC is offline, and NODE2 lacks two Windows components and has its Cluster service
+ * stopped.
+ */
 function withoutExchange(): Session {
   const session = before(({ type }) => type === 'installExchange');
   for (const command of [
@@ -37,18 +40,18 @@ function withoutExchange(): Session {
   return session;
 }
 
-/** What was done since the run was brought in. */
+/** Returns the commands submitted since the run was imported. */
 async function deedsSince(page: Page, session: Session) {
   return (await exportRun(page)).log.slice(session.log().length).map(({ command }) => command);
 }
 
-describe('wizards of Windows and Setup', () => {
+describe('the Windows and Setup wizards', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await workerBrowser();
   });
 
-  it('refuse what is wrong, keep what was typed, change nothing when cancelled and make what was meant', async () => {
+  it('validate and retain input, change nothing when canceled and submit the expected commands', async () => {
     let page = await visit(browser, inject('baseUrl'));
     let hands = pointerHands(page);
     const bare = bareDisks();
@@ -65,7 +68,7 @@ describe('wizards of Windows and Setup', () => {
       { type: 'convertDisk', disk: 2, to: 'dynamic' },
       { type: 'formatVolume', disk: 1, letter: 'Q', label: 'Quorum', fileSystem: 'NTFS' },
       { type: 'createUser', name: 'svc-cluster', displayName: 'Cluster M. Service' },
-      // The log keeps what was asked for and refused.
+      // The log includes rejected commands.
       { type: 'resetPassword', name: 'svc-cluster', password: 'a' },
     ]);
 
@@ -93,7 +96,7 @@ describe('wizards of Windows and Setup', () => {
     await page.context().close();
   });
 
-  it('Windows Setup refuses names and passwords, keeps what was typed, installs, and can be cancelled over a Windows', async () => {
+  it('Windows Setup validates and retains input, installs Windows and lets you cancel a reinstallation', async () => {
     const page = await visit(browser, inject('baseUrl'));
     const hands = pointerHands(page);
     const bare = bareServers();
@@ -112,7 +115,7 @@ describe('wizards of Windows and Setup', () => {
   });
 });
 
-/** Initialize and Convert Disk: opens by itself, and can be cancelled. */
+/** The Initialize and Convert Disk Wizard opens automatically and can be canceled. */
 async function initialise(hands: Hands, window: Locator): Promise<void> {
   const wizard = window.getByRole('dialog', { name: 'Initialize and Convert Disk Wizard' });
   await goOn(hands, wizard, 'Select Disks to Initialize');
@@ -125,7 +128,7 @@ async function initialise(hands: Hands, window: Locator): Promise<void> {
   await goOn(hands, wizard, 'Select Disks to Initialize');
   if (!(await box(2).isChecked())) await hands.press(box(2));
   await goOn(hands, wizard, 'Select Disks to Convert');
-  // Both stay basic until somebody says otherwise.
+  // Both disks remain basic by default.
   expect(await box(2).isChecked()).toBe(false);
   await hands.press(box(2));
   await goOn(hands, wizard, /Completing/);
@@ -139,7 +142,7 @@ async function initialise(hands: Hands, window: Locator): Promise<void> {
   await wizard.waitFor({ state: 'hidden' });
 }
 
-/** New Partition: a letter and a label, which is shorter with FAT32. */
+/** Creates a partition with a drive letter and a label. FAT32 has a lower limit on label length. */
 async function newPartition(hands: Hands, window: Locator): Promise<void> {
   const picture = window.getByRole('listbox', { name: 'Disks on NODE1' });
   const wizard = window.getByRole('dialog', { name: 'New Partition Wizard' });
@@ -172,17 +175,17 @@ async function newPartition(hands: Hands, window: Locator): Promise<void> {
   await wizard.waitFor({ state: 'hidden' });
 }
 
-/** A folder instead of a letter: it has to be on a shared volume that this computer has (L-14). */
+/** A mount point must be on a shared volume that this computer can access (L-14). */
 async function refuseFolders(hands: Hands, wizard: Locator): Promise<void> {
   await hands.press(wizard.getByRole('radio', { name: 'Mount in an empty NTFS folder' }));
   await refusedAll(hands, wizard, wizard.getByRole('textbox', { name: 'Folder:' }), [
-    ['Logs', /Name one folder right below the root of a volume/],
-    ['C:\\Logs', /A folder on C: exists on one server only/],
+    ['Logs', /Specify a folder in the root of a volume/],
+    ['C:\\Logs', /Folders on drive C: are available only to the local server/],
   ]);
   await hands.press(wizard.getByRole('radio', { name: 'Assign a drive letter' }));
 }
 
-/** New Object - User: its complaints are message boxes, as in the product. */
+/** The New Object - User wizard reports errors in message boxes, as in Windows. */
 async function newUser(hands: Hands): Promise<void> {
   const path = ['Administrative Tools', 'Active Directory Users and Computers'];
   const window = await openConsole(hands, 'NODE1', path);
@@ -201,7 +204,7 @@ async function newUser(hands: Hands): Promise<void> {
   expect(await field(wizard, 'Full name:').inputValue()).toBe('Cluster M. Service');
   expect(await button(wizard, 'Next >').isDisabled()).toBe(true);
   for (const [name, why] of [
-    ['a/b', /characters that are not allowed/],
+    ['a/b', /contains invalid characters/],
     ['x'.repeat(21), /too long/],
   ] as const) {
     await hands.write(logonName, name);
@@ -218,11 +221,11 @@ async function newUser(hands: Hands): Promise<void> {
   await complaint(/do not match/);
   await hands.write(password, 'a');
   await hands.write(confirmation, 'a');
-  await complaint(/too short/);
+  await complaint(/minimum length/);
   await hands.write(password, 'Heart-8eat');
   await hands.write(confirmation, 'Heart-8eat');
   await hands.press(wizard.getByRole('checkbox', { name: 'Password never expires' }));
-  await complaint(/clear one of the two boxes/);
+  await complaint(/Clear one of the two check boxes/);
   await hands.press(wizard.getByRole('checkbox', { name: /must change password/ }));
   await goOn(hands, wizard, 'Summary');
   await goBack(hands, wizard, 2);
@@ -240,13 +243,13 @@ async function newUser(hands: Hands): Promise<void> {
   await resetPassword(hands, window);
 }
 
-/** Reset Password: two that differ, and one that the policy does not take. */
+/** Checks Reset Password with mismatched passwords and with one that violates the password policy. */
 async function resetPassword(hands: Hands, window: Locator): Promise<void> {
   const dialog = window.getByRole('dialog', { name: 'Reset Password' });
   await hands.command(window, window.getByRole('grid'), 'Cluster M. Service', ['Reset Password...']);
   for (const [password, confirmation, why] of [
     ['Heart-8eat', 'Heart-8aet', /do not match/],
-    ['a', 'a', /too short/],
+    ['a', 'a', /minimum length/],
   ] as const) {
     await hands.write(dialog.getByLabel('New password:'), password);
     await hands.write(dialog.getByLabel('Confirm password:'), confirmation);
@@ -257,7 +260,7 @@ async function resetPassword(hands: Hands, window: Locator): Promise<void> {
   await cancel(hands, dialog);
 }
 
-/** Internet Protocol (TCP/IP) Properties: says what is wrong below the fields, and in a message box for who presses OK. */
+/** The TCP/IP properties dialog shows errors below the fields, and in a message box when you click OK. */
 async function addresses(hands: Hands): Promise<void> {
   const window = await openConsole(hands, 'NODE1', ['Control Panel', 'Network Connections']);
   await hands.openRow(window.getByRole('grid', { name: 'Connections on NODE1' }), 'Public');
@@ -285,7 +288,7 @@ async function addresses(hands: Hands): Promise<void> {
   await status.waitFor({ state: 'detached' });
 }
 
-/** On a computer that lacks Windows components. */
+/** Exchange Setup cannot continue if required Windows components are missing. */
 async function setupIsRefused(hands: Hands): Promise<void> {
   const window = await toComponents(hands, 'NODE2');
   await goOn(hands, window, 'Prerequisites');
@@ -321,10 +324,10 @@ async function setup(hands: Hands): Promise<void> {
     window.getByRole('button', { name: new RegExp(`Action for ${component}`) });
   await hands.choose(action('Microsoft Exchange$|Microsoft Exchange [A-Z][a-z]+$'), 'Custom');
   await hands.choose(action('Microsoft Exchange System Management Tools'), 'None');
-  await refused(window, /^Choose Messaging and Collaboration Services/);
+  await refused(window, /^Select both "Messaging and Collaboration Services/);
   await hands.choose(action('Microsoft Exchange System Management Tools'), 'Install');
   const path = window.getByRole('textbox', { name: 'Install path' });
-  await refusedAll(hands, window, path, [['Q:\\Exchsrvr', /belong on a local drive/]]);
+  await refusedAll(hands, window, path, [['Q:\\Exchsrvr', /Install the program files on a local drive/]]);
   await hands.write(path, 'C:\\Exchsrvr');
   await goOn(hands, window, 'Prerequisites');
   await window.getByText('All prerequisites are met.').waitFor();
@@ -339,21 +342,21 @@ async function setup(hands: Hands): Promise<void> {
   await goOn(hands, window, 'Component Progress');
 }
 
-/** The list is alive: what is put right while it shows turns green, and the next obstacle stands there. */
+/** The prerequisite list updates while it is open. Fixing one problem reveals the next. */
 async function clusterIsMissing(hands: Hands): Promise<void> {
   const window = await toComponents(hands, 'NODE2');
   await goOn(hands, window, 'Prerequisites');
-  await refused(window, /The Cluster service does not run on this computer/);
+  await refused(window, /the Cluster service is not running on this computer/);
   await atPrompt(hands, 'NODE2', [['cluster node NODE2 /start', /NODE2/]]);
-  await letTimePass(hands, window.getByText(/needs a Distributed Transaction Coordinator/));
-  await refused(window, /needs a Distributed Transaction Coordinator/);
+  await letTimePass(hands, window.getByText(/requires an online Distributed Transaction Coordinator/));
+  await refused(window, /requires an online Distributed Transaction Coordinator/);
   await atPrompt(hands, 'NODE2', [['cluster res MSDTC /online', /MSDTC/]]);
   await letTimePass(hands, window.getByText('All prerequisites are met.'));
   await hands.press(button(window, 'Cancel'));
   await window.waitFor({ state: 'hidden' });
 }
 
-/** As long as Setup works on NODE1 (E-39a). */
+/** Setup is blocked on NODE2 while it is running on NODE1 (E-39a). */
 async function oneAtATime(hands: Hands): Promise<void> {
   const window = await toComponents(hands, 'NODE2');
   await goOn(hands, window, 'Prerequisites');
@@ -361,7 +364,10 @@ async function oneAtATime(hands: Hands): Promise<void> {
   await hands.press(button(window, 'Cancel'));
 }
 
-/** Forward with each refusal, back, and forward to the end. On a bare server there is nothing to go back to. */
+/**
+ * Triggers each validation error, goes back and then installs. Cancel is disabled on a server without
+ * Windows.
+ */
 async function windowsSetup(hands: Hands): Promise<void> {
   const setup = hands.page.locator('.ws-screen');
   await setup.getByRole('heading', { name: 'Installation CD' }).waitFor();

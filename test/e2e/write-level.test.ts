@@ -15,16 +15,16 @@ beforeAll(async () => {
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
 
-/** Writes the same into the field of each language. */
+/** Enters the same text in the English and German fields. */
 async function write(page: Page, label: string, text: string): Promise<void> {
   for (const language of ['English', 'German'])
     await page.getByRole('textbox', { name: `${label} (${language})` }).fill(text);
 }
 
 async function takeFromShelf(page: Page, part: string): Promise<void> {
-  await press(page, `Take: ${part}`);
+  await press(page, `Install: ${part}`);
   await press(page, 'Install in rack');
-  await page.getByRole('dialog').getByText('is in rack A').waitFor();
+  await page.getByRole('dialog').getByText('was installed in rack A').waitFor();
 }
 
 async function backToEditor(page: Page): Promise<void> {
@@ -32,7 +32,7 @@ async function backToEditor(page: Page): Promise<void> {
   await page.getByRole('heading', { name: 'Hardware' }).waitFor();
 }
 
-/** Puts a second server and an array into the rack, and wires all three. */
+/** Installs a second server and a storage array, and cables both servers and the array. */
 async function putUpHardware(page: Page): Promise<void> {
   await press(page, 'Open rack room');
   await press(page, 'Parts shelf');
@@ -43,31 +43,31 @@ async function putUpHardware(page: Page): Promise<void> {
   for (const [from, to] of CABLES) await hands.connect(from, to);
   await backToEditor(page);
   await press(page, 'Apply');
-  await page.getByText('7 devices, 16 cables.').waitFor();
+  await page.getByText('7 devices and 16 cables.').waitFor();
 }
 
-/** Lets the trainee find a cluster whose second node is off. */
+/** Records a starting state in which the second node is off. */
 async function prepareStart(page: Page): Promise<void> {
   await page
     .getByRole('combobox', { name: 'Preset' })
     .selectOption('Active/passive cluster with one Exchange Virtual Server');
   await press(page, 'Record setup steps');
   await pointerHands(page).pressPower('NODE2');
-  await page.getByRole('radio', { name: '60 times' }).click();
+  await page.getByRole('radio', { name: '60×' }).click();
   await page.waitForTimeout(5_000);
   await backToEditor(page);
   await press(page, 'Apply');
   await page.getByText('1 custom setup step runs after the preset.').waitFor();
 }
 
-/** Switches the second node on and waits for the cluster. */
+/** Turns on the second node and waits for the level to be completed. */
 async function win(page: Page): Promise<void> {
   await pointerHands(page).pressPower('NODE2');
-  await page.getByRole('radio', { name: '60 times' }).click();
+  await page.getByRole('radio', { name: '60×' }).click();
   await page.getByText('You completed the level.').first().waitFor();
 }
 
-test('a level is made from nothing, proved, exported, and won in another browser', async () => {
+test('a new level is created, validated, exported and completed in another browser', async () => {
   const page = await newPage(browser, { reducedMotion: true });
   await page.goto(`${baseUrl}#/course`);
   await press(page, 'Create level');
@@ -90,7 +90,7 @@ test('a level is made from nothing, proved, exported, and won in another browser
   await press(page, 'Generate silver and bronze runs');
   await page.getByText('2 faulty runs were added.').waitFor();
 
-  // All of it is there after a reload, and can still be taken back.
+  // The draft and its undo history survive a reload.
   await page.reload();
   await page.getByText('The reference solution has 1 step.').waitFor();
   expect(await axeViolations(page)).toEqual([]);
@@ -99,7 +99,7 @@ test('a level is made from nothing, proved, exported, and won in another browser
   await press(page, 'Generate silver and bronze runs');
   await page.getByText('2 faulty runs were added.').waitFor();
   await press(page, 'Validate');
-  await page.getByText('Proved: the solution wins with gold on 25 seeds').waitFor();
+  await page.getByText('The reference solution earns gold with all 25 tested seeds').waitFor();
 
   const exported = page.waitForEvent('download');
   await press(page, 'Export');
@@ -113,7 +113,7 @@ test('a level is made from nothing, proved, exported, and won in another browser
   await other.getByLabel('Import ZIP file').last().setInputFiles(file);
   const card = other.getByRole('article', { name: 'The sleeping node' });
   await card.getByRole('link', { name: 'Briefing' }).click();
-  await press(other, 'Enter the room');
+  await press(other, 'Enter the rack room');
   await win(other);
   await other.goto(`${baseUrl}#/course`);
   await card.getByText('Gold').waitFor();
