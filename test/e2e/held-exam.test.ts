@@ -85,12 +85,8 @@ async function untilReviewIsDrawn(page: Page, result: HeldResult): Promise<void>
     .toBe(pictures);
 }
 
-it('an exam with ten candidates handles a tab crash, extra time and a question withdrawn on appeal', async () => {
-  const line = trainer();
-  await line.logOn(server.password);
-  const desk = await signInAsInstructor(browser, server);
-  const now = Date.now();
-  const { id, pin } = await line.ask<ClassRecord>('POST', 'trainer/exams', {
+const createExamSession = (line: Trainer, now: number) =>
+  line.ask<ClassRecord>('POST', 'trainer/exams', {
     title: 'June',
     examId: 'availability',
     password: '',
@@ -99,6 +95,13 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
     from: now,
     until: now + WINDOW_MS,
   });
+
+it('an exam with ten candidates handles a tab crash, extra time and a question withdrawn on appeal', async () => {
+  const line = trainer();
+  await line.logOn(server.password);
+  const desk = await signInAsInstructor(browser, server);
+  const now = Date.now();
+  const { id, pin } = await createExamSession(line, now);
   await desk.goto(`${server.url}/#/trainer/${id}/exam`);
   const [anna, bert] = await Promise.all([sitDown(pin, 'Anna'), sitDown(pin, 'Bert')]);
   await button(desk, 'Extend time: Bert').press('Enter');

@@ -23,10 +23,7 @@ import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
 /** No shared disk has a signature yet. */
 const bareDisks = () => before(({ type }) => type === 'initialiseDisk');
 
-/**
- * Returns a run in which MSDTC is offline, and NODE2 lacks two Windows components and has its Cluster service
- * stopped.
- */
+/** MSDTC is offline. On NODE2, two Windows components are missing and the Cluster service is stopped. */
 function withoutExchange(): Session {
   const session = before(({ type }) => type === 'installExchange');
   for (const command of [
@@ -293,8 +290,7 @@ async function setupIsRefused(hands: Hands): Promise<void> {
   const window = await toComponents(hands, 'NODE2');
   await goOn(hands, window, 'Prerequisites');
   await refused(window, /Windows components are missing on NODE2/);
-  await hands.press(button(window, 'Cancel'));
-  await window.waitFor({ state: 'hidden' });
+  await cancel(hands, window);
 }
 
 async function components(hands: Hands): Promise<void> {
@@ -309,8 +305,7 @@ async function components(hands: Hands): Promise<void> {
   await hands.press(box(first, 'SMTP Service'));
   await hands.press(box(first, 'SMTP Service'));
   await refused(first, 'Select a component that is not already installed.');
-  await hands.press(button(first, 'Cancel'));
-  await first.waitFor({ state: 'hidden' });
+  await cancel(hands, first);
   const window = await open();
   for (const name of ['SMTP Service', 'NNTP Service']) await hands.press(box(window, name));
   await goOn(hands, window, 'Configuring Components');
@@ -352,8 +347,7 @@ async function clusterIsMissing(hands: Hands): Promise<void> {
   await refused(window, /requires an online Distributed Transaction Coordinator/);
   await atPrompt(hands, 'NODE2', [['cluster res MSDTC /online', /MSDTC/]]);
   await letTimePass(hands, window.getByText('All prerequisites are met.'));
-  await hands.press(button(window, 'Cancel'));
-  await window.waitFor({ state: 'hidden' });
+  await cancel(hands, window);
 }
 
 /** Setup is blocked on NODE2 while it is running on NODE1 (E-39a). */
@@ -364,10 +358,7 @@ async function oneAtATime(hands: Hands): Promise<void> {
   await hands.press(button(window, 'Cancel'));
 }
 
-/**
- * Triggers each validation error, goes back and then installs. Cancel is disabled on a server without
- * Windows.
- */
+/** Triggers each error, goes back and then installs. Cancel is disabled on a server without Windows. */
 async function windowsSetup(hands: Hands): Promise<void> {
   const setup = hands.page.locator('.ws-screen');
   await setup.getByRole('heading', { name: 'Installation CD' }).waitFor();
