@@ -4,7 +4,7 @@ summary: >-
   übernimmt.
 briefing:
   - >-
-    Situation: NODE1 stellt die Postfächer von 120 Benutzern bereit. Bei einem Ausfall soll NODE2 übernehmen.
+    Situation: NODE1 stellt die Postfächer von 120 Benutzern bereit. Als Standbyserver ist NODE2 vorgesehen.
     Dieser Server ist jedoch ausgeschaltet, und sein Netzwerkkabel fehlt.
   - >-
     Aufgabe: Verbinden Sie NODE2 mit dem Netzwerk und schalten Sie ihn ein. Beobachten Sie dann, wie der
@@ -45,4 +45,5 @@ lessons:
     anderen Server neu startet. Dieser Vorgang heißt Failover.
   - >-
     Ein Failover gelingt nur, wenn der Standbyserver läuft, mit dem Netzwerk verbunden ist und auf die
-    gemeinsamen Datenträger zugreifen kann. Die weiteren Level vertiefen diese Voraussetzungen.
+    gemeinsamen Datenträger zugreifen kann. In den folgenden Leveln erfahren Sie mehr über diese
+    Voraussetzungen.

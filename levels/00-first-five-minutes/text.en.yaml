@@ -1,9 +1,9 @@
 title: Your first failover
-summary: Connect and start a standby server, and then watch it take over email for 120 users.
+summary: Connect and start a standby server, and then watch it take over the mailboxes of 120 users.
 briefing:
   - >-
-    Situation: NODE1 hosts the mailboxes of 120 users. NODE2 is supposed to take over if NODE1 fails, but
-    NODE2 is turned off and its network cable is missing.
+    Situation: NODE1 hosts the mailboxes of 120 users. NODE2 is the standby server, but it is turned off and
+    has no network cable.
   - >-
     Task: Connect NODE2 to the network and turn it on. Then watch how the cluster responds to a server
     failure.
@@ -38,7 +38,7 @@ objectives:
 lessons:
   - >-
     A cluster does not prevent server failures. It limits downtime by restarting the workload on another
-    server, a process called failover.
+    server. This process is called failover.
   - >-
     Failover works only if the standby server has power, a network connection, and access to the shared disks.
     Later levels cover these requirements in detail.

@@ -14,9 +14,9 @@ briefing:
     Exchange-Server (EVS) online. Bei einer späteren Störung muss das Failover automatisch erfolgen. Ermitteln
     Sie die Ursache und stellen Sie die Redundanz bis zum Ende des Arbeitstags wieder her.
   - >-
-    Vorgaben: Mit PDU-A und UPS-A stehen zwei Stromkreise zur Verfügung. Jeder Knoten hat zwei Hostbusadapter
-    (HBA1 und HBA2) für die Speichercontroller A und B. Bewertet wird die Ausfallzeit ab dem ersten
-    Onlineschalten des EVS. Nehmen Sie sich also Zeit für einen sorgfältigen Aufbau.
+    Vorgaben: Verwenden Sie die beiden Stromkreise PDU-A und UPS-A. Jeder Knoten hat zwei Hostbusadapter (HBA1
+    und HBA2) für die Speichercontroller A und B. Bewertet wird die Ausfallzeit ab dem ersten Onlineschalten
+    des EVS. Nehmen Sie sich also Zeit für einen sorgfältigen Aufbau.
 plan:
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Gateway 10.1.0.1" }
@@ -48,9 +48,9 @@ objectives:
         fehlen.
       - >-
         Weisen Sie der öffentlichen und der privaten Verbindung jedes Knotens statische IP-Adressen zu.
-        Initialisieren und formatieren Sie die gemeinsamen Datenträger von nur einem Knoten aus und legen Sie
-        das Clusterdienstkonto an. Erstellen Sie dann in der Clusterverwaltung den Cluster und fügen Sie den
-        zweiten Knoten hinzu.
+        Initialisieren und formatieren Sie die gemeinsamen Datenträger nur von einem Knoten aus. Legen Sie
+        anschließend das Clusterdienstkonto an. Erstellen Sie dann in der Clusterverwaltung den Cluster und
+        fügen Sie den zweiten Knoten hinzu.
       - - Schließen Sie bei NODE1, NODE2 und ARRAY1 jeweils ein Netzteil an PDU-A und das andere an UPS-A an.
         - >-
           Schließen Sie bei beiden Knoten NIC1 an LAN-SW1 an. Verbinden Sie die beiden NIC2-Anschlüsse mit
@@ -89,8 +89,8 @@ objectives:
     title: Exchange auf beiden Knoten installieren
     hints:
       - >-
-        Der virtuelle Server läuft nur auf Knoten, auf denen Exchange installiert ist. Der Cluster prüft diese
-        Voraussetzung vor einem Failover nicht.
+        Der virtuelle Server kann nur auf Knoten ausgeführt werden, auf denen Exchange installiert ist. Der
+        Cluster prüft diese Voraussetzung vor einem Failover nicht.
       - >-
         Führen Sie Exchange-Setup nacheinander auf beiden Knoten aus und installieren Sie die Programmdateien
         auf dem lokalen Laufwerk. Falls Setup fehlende Windows-Komponenten meldet, fügen Sie diese zuerst
@@ -117,8 +117,8 @@ objectives:
         angelegt.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
-        und vom Datenträger abhängt.
+        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
           Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
@@ -141,14 +141,14 @@ objectives:
         An der Anzahl der betroffenen Benutzer erkennen Sie, ob der Cluster den Betrieb automatisch
         wiederherstellt.
       - >-
-        Prüfen Sie in der Clusterverwaltung, welcher Knoten EVS1 besitzt. Suchen Sie in der Ereignisanzeige
-        auf {taker:power-loss|dem verbleibenden Knoten} nach den Ereignissen 1135 und 1153.
+        Prüfen Sie in der Clusterverwaltung, welcher Knoten der Besitzer von EVS1 ist. Suchen Sie in der
+        Ereignisanzeige auf {taker:power-loss|dem verbleibenden Knoten} nach den Ereignissen 1135 und 1153.
       - - >-
           Wenn beide Knoten vor dem Ausfall fehlerfrei liefen, müssen Sie nicht eingreifen. Der verbleibende
-          Knoten übernimmt den Quorumdatenträger und die Gruppe EVS1 und startet Exchange.
+          Knoten übernimmt den Quorumdatenträger sowie die Gruppe EVS1 und startet anschließend Exchange.
         - >-
-          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource und beheben Sie die Ursache.
-          Schalten Sie die Gruppe dann online.
+          Falls EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource und beheben Sie den
+          Fehler. Schalten Sie die Gruppe dann online.
   redundancy:
     title: Redundanz wiederherstellen
     hints:

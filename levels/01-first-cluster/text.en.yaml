@@ -2,17 +2,18 @@ title: Build your first cluster
 summary: Cable two servers, build a cluster with an Exchange Virtual Server, and recover from a node failure.
 briefing:
   - >-
-    Situation: It is 9:00 AM on Wednesday, and 500 users need email today. Two new servers and a storage array
-    are mounted in rack A but are not cabled. Windows Server 2003, Enterprise Edition, is installed on both
-    servers. The switch, power feeds, and domain controller are ready.
+    Situation: It is 9:00 AM on Wednesday. By the end of the day, 500 users need mailboxes. Two new servers
+    and a storage array are mounted in rack A but are not cabled. Windows Server 2003, Enterprise Edition, is
+    installed on both servers. The switch, power feeds, and domain controller are ready.
   - >-
     Task: Cable the hardware, configure Windows, and build an active/passive cluster. Install Exchange on both
-    nodes and bring an Exchange Virtual Server (EVS) online. A failure will occur after users connect, and the
-    cluster must fail over automatically. Find the cause and restore redundancy by the end of the workday.
+    nodes and bring an Exchange Virtual Server (EVS) online. The cluster must recover automatically from a
+    failure that will occur after users connect. By the end of the workday, identify the cause of the failure
+    and restore redundancy.
   - >-
-    Constraints: Two power feeds are available: PDU-A and UPS-A. Each node has two host bus adapters, HBA1 and
-    HBA2, for connecting to array controllers A and B. Your score is based on downtime. Downtime is not
-    counted until the EVS first comes online, so you can build the cluster carefully.
+    Constraints: Use the two available power feeds, PDU-A and UPS-A. Each node has two host bus adapters, HBA1
+    and HBA2, for connecting to array controllers A and B. Your score is based on downtime. Downtime is not
+    counted until the EVS first comes online, so take your time building the cluster.
 plan:
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
   - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, gateway 10.1.0.1" }
@@ -42,8 +43,8 @@ objectives:
         Each node needs power, a public network for clients, a private network for heartbeats, and access to
         the shared disks. Check the LEDs to see which connections are missing.
       - >-
-        Assign static IP addresses to the public and private connections on each node. Initialize and format
-        the shared disks from only one node, and create the Cluster service account. Then use Cluster
+        Assign static IP addresses to the public and private connections on each node. From one node only,
+        initialize and format the shared disks. Next, create the Cluster service account. Then use Cluster
         Administrator to create the cluster and add the second node.
       - - On NODE1, NODE2, and ARRAY1, connect one power supply to PDU-A and the other to UPS-A.
         - Connect NIC1 on each node to LAN-SW1. Connect the two NIC2 ports with a crossover cable.
@@ -83,8 +84,8 @@ objectives:
       - - On NODE1, select “Start” > “Exchange CD” > “Setup”.
         - >-
           Under Microsoft Exchange, select Messaging and Collaboration Services and System Management Tools.
-          Keep the installation path on drive C, and confirm that you want to install the cluster-aware
-          version.
+          Keep the installation path on drive C. When prompted, confirm that you want to install the
+          cluster-aware version.
         - >-
           On NODE2, select “Start” > “Control Panel” > “Add or Remove Programs” and add the SMTP and NNTP
           services.
@@ -102,7 +103,7 @@ objectives:
         automatically.
       - >-
         Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
-        group and bring the group online. Then create the System Attendant resource, which depends on the
+        group and bring the group online. Then create the System Attendant resource with dependencies on the
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
@@ -129,8 +130,8 @@ objectives:
           If both nodes were healthy before the failure, no action is required. The surviving node takes over
           the quorum disk and the EVS1 group, and then starts Exchange.
         - >-
-          If EVS1 does not come online, find the failed resource and fix the cause. Then bring the group
-          online.
+          If EVS1 does not come online, identify the failed resource and correct the problem. Then bring the
+          group online.
   redundancy:
     title: Restore redundancy
     hints:
@@ -138,8 +139,8 @@ objectives:
         One node now hosts all the groups. Check the “At risk” indicator in the top bar, and then inspect the
         rear of the failed server.
       - >-
-        Reconnect {hit:power-loss|the failed node} to both power feeds, turn it on, and verify that it rejoins
-        the cluster.
+        Reconnect {hit:power-loss|the failed node} to both power feeds and turn it on. Then verify that it
+        rejoins the cluster.
       - - >-
           On {hit:power-loss|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power
           button.
@@ -149,8 +150,8 @@ objectives:
         - Leave EVS1 on its current node. Moving the group back now would cause another minute of downtime.
 lessons:
   - >-
-    The cluster responded to the failure in about 15 seconds. Starting Exchange on {taker:power-loss|the
-    surviving node} accounted for most of the downtime.
+    The cluster responded to the failure in about 15 seconds. Most of the downtime occurred while Exchange was
+    starting on {taker:power-loss|the surviving node}.
   - >-
     Redundant power supplies protect against the loss of one power supply or feed. In this case, both power
     cables on {hit:power-loss|one node} were unplugged, so the other node had to take over.
@@ -158,5 +159,5 @@ lessons:
     Redundant power supplies, networks, and storage paths allow a node to survive many component failures
     without a failover.
   - >-
-    After a failover, repair the failed node promptly. Until it rejoins the cluster, the surviving node is a
-    single point of failure.
+    After a failover, repair the failed node promptly. Until the repaired node rejoins the cluster, the
+    surviving node is a single point of failure.

@@ -1,20 +1,20 @@
 title: Strom und Speicherpfade absichern
 summary: >-
-  Ein Cluster nutzt nur einen Stromkreis und einen Speicherpfad pro Knoten. Schaffen Sie Redundanz, während 40
-  Benutzer weiterarbeiten.
+  Ein Cluster wird über einen einzigen Stromkreis versorgt, und jeder Knoten hat nur einen Speicherpfad.
+  Schaffen Sie Redundanz, während 40 Benutzer weiterarbeiten.
 briefing:
   - >-
     Situation: Es ist Freitag, 8:30 Uhr. Der Cluster MAILCLUS versorgt eine Niederlassung mit 40 Benutzern und
     ist noch nie ausgefallen. Beide Knoten und das Speichersystem sind jedoch ausschließlich an die
-    Steckdosenleiste PDU-A angeschlossen, und jeder Knoten hat nur einen Speicherpfad. Ein Elektriker hat
-    Schmorspuren an der Zuleitung von PDU-A entdeckt. Sie könnte noch heute Vormittag ausfallen.
+    Steckdosenleiste PDU-A angeschlossen. Außerdem hat jeder Knoten nur einen Speicherpfad. Ein Elektriker hat
+    Schmorspuren an der Zuleitung von PDU-A entdeckt. Die Leiste könnte noch heute Vormittag ausfallen.
   - >-
     Aufgabe: Legen Sie Stromversorgung und Speicherpfade redundant aus, bevor PDU-A ausfällt. Die USV im Rack
     hat freie Ausgänge. Die Knoten und das Speichersystem verfügen über je ein zweites Netzteil. Auch der
     zweite Speichercontroller ist noch frei.
   - >-
-    Vorgaben: Sie arbeiten im laufenden Betrieb. Schon das kurze Abziehen eines Kabels kann einen Ausfall
-    verursachen.
+    Vorgaben: Die Postfächer müssen während der Arbeiten verfügbar bleiben. Schon das kurze Abziehen eines
+    Kabels kann einen Ausfall verursachen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1" }
@@ -26,11 +26,11 @@ objectives:
     title: Redundanz herstellen
     hints:
       - >-
-        Die Anzeige „Gefährdet“ in der oberen Leiste zeigt, wo Redundanz fehlt. Suchen Sie auf der Rückseite
-        des Racks nach ungenutzten Anschlüssen.
+        An der Anzeige „Gefährdet“ in der oberen Leiste erkennen Sie, wo Redundanz fehlt. Suchen Sie auf der
+        Rückseite des Racks nach ungenutzten Anschlüssen.
       - >-
-        Schließen Sie Geräte mit zwei Netzteilen an zwei getrennte Stromkreise an. Außerdem benötigt jeder
-        Knoten je einen Pfad zu beiden Speichercontrollern.
+        Schließen Sie Geräte mit zwei Netzteilen an zwei getrennte Stromkreise an. Außerdem muss jeder Knoten
+        mit beiden Speichercontrollern verbunden sein.
       - - Lassen Sie alle Geräte eingeschaltet und alle vorhandenen Kabel angeschlossen.
         - Schließen Sie bei NODE1, NODE2 und ARRAY1 jeweils PSU2 an UPS-A an.
         - Verbinden Sie HBA2 von NODE1 mit Anschluss B0 und HBA2 von NODE2 mit Anschluss B1 an ARRAY1.

@@ -1,18 +1,20 @@
 title: Redundant power and storage paths
 summary: >-
-  A production cluster has one power feed and one storage path per node. Add redundancy without interrupting
-  its 40 users.
+  A production cluster relies on a single power feed, and each node has only one storage path. Add redundancy
+  without interrupting service for 40 users.
 briefing:
   - >-
     Situation: It is 8:30 AM on Friday. The MAILCLUS cluster serves 40 branch office users and has never had
-    an outage. However, both nodes and the storage array share one power strip, PDU-A, and each node has only
-    one storage path. An electrician found scorch marks on the outlet that supplies PDU-A and warns that it
-    could fail this morning.
+    an outage. However, both nodes and the storage array share one power strip, PDU-A. In addition, each node
+    has only one storage path. An electrician has found scorch marks on the outlet that supplies PDU-A. The
+    outlet could fail this morning.
   - >-
     Task: Eliminate these single points of failure before PDU-A loses power. The UPS in the rack has free
-    outlets, and the nodes and the array each have a second power supply. The array's second controller is
+    outlets. The nodes and the array each have an unused second power supply. The array's second controller is
     also unused.
-  - "Constraints: The cluster is in use. Unplugging a cable, even briefly, can cause an outage."
+  - >-
+    Constraints: Keep the mailboxes available while you work. Unplugging a cable, even briefly, can cause an
+    outage.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1" }
@@ -45,5 +47,5 @@ lessons:
     point of failure.
   - The storage array also needs redundant power, because Exchange cannot run without its shared disks.
   - >-
-    You can add a second power cable or storage path without downtime. Moving a device's only connection
-    causes an outage.
+    You can add a second power cable or storage path without downtime. Unplugging a device's only power or
+    storage cable causes an outage.

@@ -4,14 +4,14 @@ summary: >-
   nutzt, und beheben Sie den Fehler, bevor das Kabel ausfällt.
 briefing:
   - >-
-    Situation: Es ist Dienstag, 10:00 Uhr. Der Cluster MAILCLUS versorgt 300 Benutzer. Stromversorgung und
-    Speicherpfade sind redundant, dennoch meldet die obere Leiste ein Risiko. Die beiden Clusternetzwerke sind
-    jeweils nur für eine Art von Datenverkehr konfiguriert. Das Taktsignalkabel verläuft über einen Flur, der
-    heute gereinigt wird. Danach sind Elektroarbeiten geplant.
+    Situation: Es ist Dienstag, 10:00 Uhr. Der Cluster MAILCLUS versorgt 300 Benutzer. Obwohl Stromversorgung
+    und Speicherpfade redundant sind, wird in der oberen Leiste „Gefährdet“ angezeigt. Die beiden
+    Clusternetzwerke sind jeweils nur für eine Art von Datenverkehr konfiguriert. Das Taktsignalkabel verläuft
+    über einen Flur, der heute gereinigt wird. Danach sind Elektroarbeiten geplant.
   - >-
     Aufgabe: Richten Sie einen zweiten Netzwerkpfad für die Taktsignale ein, damit der Cluster die heutigen
     Störungen ohne Eingriff übersteht.
-  - "Vorgaben: Die Verkabelung ist korrekt und muss nicht geändert werden."
+  - "Vorgaben: Behalten Sie die vorhandene Verkabelung bei."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Switch LAN-SW1" }
@@ -40,8 +40,8 @@ objectives:
         Wenn beide Netzwerke Taktsignale übertragen, müssen Sie nicht eingreifen. Warten Sie, bis das Kabel
         ausfällt.
       - >-
-        Suchen Sie nach dem Ausfall im Systemprotokoll von NODE2 nach den Ereignissen 1123 und 1130. Ein
-        Knotenausfall sollte dort nicht verzeichnet sein.
+        Prüfen Sie nach dem Ausfall, ob das Systemprotokoll von NODE2 die Ereignisse 1123 und 1130 enthält.
+        Ein Knotenausfall sollte dort nicht verzeichnet sein.
       - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - >-
           Prüfen Sie, ob beide Knoten im Cluster bleiben. Die Taktsignale laufen jetzt nur noch über das
@@ -65,12 +65,13 @@ objectives:
 lessons:
   - >-
     Mit nur einem Taktsignalnetzwerk kann der Cluster einen Kabeldefekt nicht von einem Knotenausfall
-    unterscheiden. Der Knoten ohne Quorum scheidet dann aus, obwohl er intakt ist.
+    unterscheiden. Bei der anschließenden Arbitrierung wird deshalb ein intakter Knoten aus dem Cluster
+    ausgeschlossen.
   - >-
-    Als gemischtes Netzwerk bietet das öffentliche Netzwerk ohne Mehrkosten einen zweiten Pfad für
-    Taktsignale. Reservieren Sie das private Netzwerk für die interne Kommunikation und weisen Sie ihm die
-    höchste Priorität zu.
+    Wenn Sie das öffentliche Netzwerk auch für die interne Kommunikation aktivieren, erhalten Sie ohne
+    Mehrkosten einen zweiten Pfad für Taktsignale. Reservieren Sie das private Netzwerk für die interne
+    Kommunikation und weisen Sie ihm die höchste Priorität zu.
   - >-
     Die Netzwerkpriorität des Clusters und die Bindungsreihenfolge in Windows sind getrennte Einstellungen.
-    Bei der Priorität gehört das private Netzwerk an die erste Stelle, bei der Bindungsreihenfolge das
-    öffentliche.
+    Setzen Sie in der Prioritätsliste das private Netzwerk und in der Bindungsreihenfolge den öffentlichen
+    Adapter an die erste Stelle.

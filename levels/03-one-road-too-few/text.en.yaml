@@ -4,14 +4,14 @@ summary: >-
   fix the problem before the cable fails.
 briefing:
   - >-
-    Situation: It is 10:00 AM on Tuesday. The MAILCLUS cluster serves 300 users. Its power feeds and storage
-    paths are redundant, but the top bar still reports a risk. The cluster has two networks, each configured
-    for only one type of traffic. The heartbeat cable runs across a hallway that will be cleaned today, and
-    electrical work is scheduled afterward.
+    Situation: It is 10:00 AM on Tuesday. The MAILCLUS cluster serves 300 users. The cluster has redundant
+    power feeds and storage paths, but the top bar still shows the “At risk” indicator. The cluster has two
+    networks, each configured for only one type of traffic. The heartbeat cable runs across a hallway that
+    will be cleaned today. Electrical work is scheduled for later in the day.
   - >-
     Task: Provide a second network path for heartbeats so that the cluster can handle today's failures
     automatically.
-  - "Constraints: The cabling is correct and does not need to be changed."
+  - "Constraints: Leave the existing cabling in place."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, switch LAN-SW1" }
@@ -45,7 +45,7 @@ objectives:
     title: Survive the failure of {hit:node-lost|the active node}
     hints:
       - If the passive node is still a cluster member, it has the current configuration and can take over.
-      - Open Cluster Administrator on {taker:node-lost|the surviving node} and watch EVS1 fail over.
+      - In Cluster Administrator on {taker:node-lost|the surviving node}, watch EVS1 fail over.
       - - If both nodes were up before the failure, no action is required.
         - If the Cluster service is stopped on the surviving node, start the service and bring EVS1 online.
 lessons:

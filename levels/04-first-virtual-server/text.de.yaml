@@ -1,18 +1,18 @@
 title: Virtuellen Exchange-Server anlegen
 summary: >-
-  Erstellen Sie in einem vorhandenen Cluster einen virtuellen Exchange-Server. Nehmen Sie dann einen Knoten
-  wieder in Betrieb, der nicht mehr reagiert.
+  Erstellen Sie in einem vorhandenen Cluster einen virtuellen Exchange-Server. Nehmen Sie dann einen nicht
+  mehr reagierenden Knoten wieder in Betrieb.
 briefing:
   - >-
     Situation: Es ist Montag, 9:00 Uhr. Der Cluster läuft fehlerfrei, und Exchange ist auf beiden Knoten
     installiert. Es fehlt noch ein virtueller Exchange-Server für die Postfächer.
   - >-
     Aufgabe: Erstellen Sie eine Gruppe für den virtuellen Server. Fügen Sie nacheinander IP-Adresse,
-    Netzwerkname, Datenträger und Systemaufsicht hinzu. Später wird ein Knoten nicht mehr reagieren. Das
-    Failover erfolgt automatisch, den Knoten müssen Sie jedoch selbst neu starten.
+    Netzwerkname, Datenträger und Systemaufsicht hinzu. Im weiteren Verlauf reagiert einer der Knoten nicht
+    mehr. Das Failover erfolgt automatisch, den Knoten müssen Sie jedoch selbst neu starten.
   - >-
-    Vorgaben: Sobald der virtuelle Server online ist, verbinden sich 200 Benutzer. Ab diesem Zeitpunkt zählt
-    jede Unterbrechung als Ausfallzeit.
+    Vorgaben: Sobald der virtuelle Server online ist, muss er für 200 Benutzer verfügbar bleiben. Ab diesem
+    Zeitpunkt zählt jede Unterbrechung als Ausfallzeit.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Gruppe, value: "EVS1" }
@@ -33,8 +33,8 @@ objectives:
         Abhängigkeiten.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
-        und vom Datenträger abhängt.
+        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
           Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
@@ -54,15 +54,16 @@ objectives:
     title: Systemstillstand überstehen ({hit:node-hangs|aktiver Knoten})
     hints:
       - >-
-        Wenn die Taktsignale des aktiven Knotens ausbleiben, übernimmt der passive Knoten. Beobachten Sie
-        dabei die Gruppe EVS1.
+        Wenn die Taktsignale des aktiven Knotens ausbleiben, übernimmt der passive Knoten die Gruppen.
+        Beobachten Sie dabei die Gruppe EVS1.
       - >-
-        Lesen Sie im Systemprotokoll auf {taker:node-hangs|dem verbleibenden Knoten} das Ereignis 1135 und die
-        nachfolgenden Einträge.
+        Prüfen Sie im Systemprotokoll auf {taker:node-hangs|dem verbleibenden Knoten} das Ereignis 1135 und
+        die nachfolgenden Einträge.
       - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
         - >-
-          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource. Prüfen Sie, ob bei Disk S
-          und allen anderen Ressourcen der Gruppe beide Knoten als mögliche Besitzer eingetragen sind.
+          Falls EVS1 nicht online geschaltet wird, ermitteln Sie, bei welcher Ressource ein Fehler aufgetreten
+          ist. Prüfen Sie, ob bei Disk S und allen anderen Ressourcen der Gruppe beide Knoten als mögliche
+          Besitzer eingetragen sind.
   redundancy:
     title: Redundanz wiederherstellen
     hints:

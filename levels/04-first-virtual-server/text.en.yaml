@@ -4,14 +4,14 @@ summary: >-
 briefing:
   - >-
     Situation: It is 9:00 AM on Monday. The cluster is healthy, and Exchange is installed on both nodes.
-    However, there is no Exchange Virtual Server to host mailboxes yet.
+    However, no Exchange Virtual Server has been created yet.
   - >-
     Task: Create a group for the virtual server. Add an IP address, a network name, the data disk, and the
-    System Attendant, in that order. Later, one node will stop responding. The cluster will fail over
-    automatically, but you must restart that node yourself.
+    System Attendant, in that order. Later, one node will stop responding. Failover is automatic, but you must
+    restart the unresponsive node manually.
   - >-
-    Constraints: As soon as the virtual server is online, 200 users will connect. Any interruption after that
-    point counts as downtime.
+    Constraints: After you bring the virtual server online, keep it available for its 200 users. Any
+    interruption after that point counts as downtime.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Group, value: "EVS1" }
@@ -30,7 +30,7 @@ objectives:
       - You need to add four resources to the group. Start with one that has no dependencies.
       - >-
         Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
-        group and bring the group online. Then create the System Attendant resource, which depends on the
+        group and bring the group online. Then create the System Attendant resource with dependencies on the
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
@@ -63,10 +63,10 @@ objectives:
     title: Restore redundancy
     hints:
       - When Windows stops responding, you cannot shut it down normally.
-      - To force a server to turn off, hold its power button for four seconds.
+      - To force a server to turn off, press and hold its power button for four seconds.
       - - >-
-          Hold the power button on {hit:node-hangs|the unresponsive node} until the server turns off. Then
-          press the button again.
+          On {hit:node-hangs|the unresponsive node}, press and hold the power button until the server turns
+          off. Then press the button again.
         - Wait for Windows to start. The node rejoins the cluster automatically.
         - Leave EVS1 on its current node. Moving the group would cause more downtime.
 lessons:

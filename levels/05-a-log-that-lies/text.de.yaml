@@ -9,8 +9,8 @@ briefing:
     Konfigurationsdaten des Clusters. Es genügt daher nicht, die Knoten einzuschalten.
   - "Aufgabe: Stellen Sie den Postfachzugriff wieder her und nehmen Sie danach den zweiten Knoten in Betrieb."
   - >-
-    Vorgaben: Die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit zählt deshalb ab Beginn des
-    Levels.
+    Vorgaben: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit wird
+    ab Beginn des Levels erfasst.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q, auf ARRAY1" }
@@ -24,12 +24,12 @@ objectives:
         ClusSvc, kurz bevor der Dienst beendet wird?
       - >-
         Der Knoten kann auf den Quorumdatenträger zugreifen, aber das Quorumprotokoll ist beschädigt. Mit
-        einem Startparameter des Clusterdiensts lässt es sich aus der lokalen Kopie der Clusterdatenbank neu
-        erstellen.
+        einem Startparameter des Clusterdiensts können Sie das Protokoll aus der lokalen Kopie der
+        Clusterdatenbank neu erstellen.
       - - Schalten Sie NODE1 ein und warten Sie, bis Windows gestartet ist.
         - >-
-          Öffnen Sie unter „Dienste“ die Eigenschaften von „Clusterdienst“ und starten Sie den Dienst mit dem
-          Startparameter /resetquorumlog. Alternativ können Sie in der Eingabeaufforderung net start clussvc
+          Öffnen Sie unter „Dienste“ die Eigenschaften von „Clusterdienst“. Starten Sie den Dienst mit dem
+          Parameter /resetquorumlog. Alternativ können Sie in der Eingabeaufforderung net start clussvc
           /resetquorumlog ausführen.
         - Warten Sie, bis die Gruppen online sind.
   redundancy:

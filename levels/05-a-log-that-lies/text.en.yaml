@@ -5,12 +5,12 @@ summary: >-
 briefing:
   - >-
     Situation: It is 7:00 AM on Saturday. Power has been restored after a planned overnight outage, but both
-    nodes are still off. The storage array lost power while it was writing cluster configuration data, so
-    turning on the nodes will not be enough.
-  - "Task: Restore mailbox access, and then return the second node to the cluster."
+    nodes are still off. The storage array lost power while it was writing cluster configuration data. Turning
+    on the nodes will not be enough to start the cluster.
+  - "Task: Restore mailbox access, and then make sure that the second node rejoins the cluster."
   - >-
-    Constraints: The 300 users on the early shift are already waiting, so downtime is counted from the start
-    of the level.
+    Constraints: Work quickly, because the 300 users on the early shift are already waiting. Downtime is
+    counted from the start of the level.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Quorum disk, value: "Disk 1, drive Q, on ARRAY1" }
@@ -27,8 +27,8 @@ objectives:
         parameter that rebuilds the log from the local copy of the cluster database.
       - - Turn on NODE1 and wait for Windows to start.
         - >-
-          In Services, open the Cluster Service properties, enter /resetquorumlog as the start parameter, and
-          start the service. Alternatively, run net start clussvc /resetquorumlog at a command prompt.
+          In Services, open the Cluster Service properties. Enter /resetquorumlog as the start parameter, and
+          then start the service. Alternatively, run net start clussvc /resetquorumlog at a command prompt.
         - Wait for the groups to come online.
   redundancy:
     title: Restore redundancy
@@ -43,8 +43,8 @@ lessons:
     The quorum log records configuration changes made since the last checkpoint. The Cluster service stops if
     it cannot read this log.
   - >-
-    The /resetquorumlog parameter rebuilds the log from the local cluster database. Use it only on the node
-    that was running most recently.
+    The /resetquorumlog parameter rebuilds the log from the local cluster database. Use this parameter only on
+    the last node that was running.
   - >-
     When the Service Control Manager repeatedly restarts a service, each attempt adds events to the log. Start
     troubleshooting with the earliest error.

@@ -6,8 +6,8 @@ briefing:
   - >-
     Situation: Es ist Donnerstag, 13:00 Uhr. Sie übernehmen den Cluster MAILCLUS von einem ehemaligen
     Kollegen, der keine Dokumentation hinterlassen hat. Der Cluster versorgt 400 Benutzer und lief bisher
-    störungsfrei. Bei der Einrichtung wurden jedoch sechs Fehler gemacht. Im Normalbetrieb fallen sie nicht
-    auf, bei einem Defekt kann aber jeder davon zu einem langen Ausfall führen.
+    störungsfrei. Bei der Einrichtung wurden jedoch sechs Fehler gemacht. Diese Fehler bleiben im
+    Normalbetrieb unbemerkt. Bei einem Defekt kann jedoch jeder einzelne zu einem langen Ausfall führen.
   - "Aufgabe: Prüfen Sie Verkabelung und Konfiguration und beheben Sie alle sechs Fehler."
   - >-
     Vorgaben: Die Postfächer müssen während der Arbeiten verfügbar bleiben. Am Nachmittag fällt ein Knoten
@@ -23,8 +23,8 @@ objectives:
     title: Alle sechs Fehler beheben
     hints:
       - >-
-        Die Anzeige „Gefährdet“ in der oberen Leiste zeigt, wo Redundanz fehlt. Jeder Eintrag kann mehrere
-        Ursachen haben.
+        An der Anzeige „Gefährdet“ in der oberen Leiste erkennen Sie, wo Redundanz fehlt. Jeder Eintrag kann
+        mehrere Ursachen haben.
       - >-
         Kontrollieren Sie im Rack, ob alle Netzteile und Hostbusadapter angeschlossen sind. Prüfen Sie in der
         Clusterverwaltung den Knotenstatus, die Netzwerkrollen und die möglichen Besitzer aller
@@ -45,16 +45,16 @@ objectives:
         Wenn Sie alle sechs Fehler behoben haben, sind keine weiteren Maßnahmen nötig. Warten Sie, bis der
         Knoten ausfällt.
       - >-
-        Verfolgen Sie das Failover ab Ereignis 1135 in der Ereignisanzeige auf {taker:node-lost|dem
-        verbleibenden Knoten}.
+        Prüfen Sie in der Ereignisanzeige auf {taker:node-lost|dem verbleibenden Knoten} die Einträge zum
+        Failover. Beginnen Sie mit Ereignis 1135.
       - >-
-        Falls EVS1 auf NODE2 nicht startet, suchen Sie die fehlgeschlagene Ressource und prüfen Sie, welche
-        Voraussetzung auf diesem Knoten fehlt.
+        Falls EVS1 auf NODE2 nicht startet, ermitteln Sie die betroffene Ressource. Prüfen Sie dann, welche
+        Voraussetzung auf diesem Knoten nicht erfüllt ist.
 lessons:
   - Fehler an Reservekomponenten bleiben im Normalbetrieb oft unbemerkt. Testen Sie deshalb das Failover.
   - >-
-    Eine Gruppe läuft nur auf Knoten, die mögliche Besitzer aller ihrer Ressourcen sind. Schon eine falsch
-    konfigurierte Ressource kann das Failover verhindern.
+    Ein Knoten kann eine Gruppe nur übernehmen, wenn er bei allen Ressourcen der Gruppe als möglicher Besitzer
+    eingetragen ist. Schon eine falsch konfigurierte Ressource kann das Failover verhindern.
   - >-
     Ein angehaltener Knoten bleibt auch nach einem Neustart angehalten. Er ist weiterhin stimmberechtigtes
     Mitglied des Clusters, übernimmt aber keine Gruppen.

@@ -6,8 +6,8 @@ briefing:
   - >-
     Situation: It is 1:00 PM on Thursday. You are taking over the MAILCLUS cluster from a former colleague who
     left no documentation. The cluster serves 400 users and has never had a failure. However, it has six
-    cabling and configuration errors. They do not affect normal operation, but each could turn a component
-    failure into a long outage.
+    cabling and configuration errors. These errors do not affect normal operation, but any one of them could
+    cause a long outage if a component fails.
   - "Task: Inspect the cabling and the configuration, and fix all six errors."
   - >-
     Constraints: Keep the mailboxes available while you work. One node will fail this afternoon, and the other
@@ -38,10 +38,12 @@ objectives:
     title: Survive the failure of {hit:node-lost|the active node}
     hints:
       - If you have fixed all six errors, no further action is required. Wait for the node to fail.
-      - Follow the failover in Event Viewer on {taker:node-lost|the surviving node}, starting with event 1135.
       - >-
-        If EVS1 fails on NODE2, find the failed resource and determine which of its prerequisites is missing
-        on that node.
+        In Event Viewer on {taker:node-lost|the surviving node}, review the failover events, starting with
+        event 1135.
+      - >-
+        If EVS1 fails on NODE2, identify the failed resource. Then determine which prerequisite is missing on
+        that node.
 lessons:
   - >-
     Problems with standby components can go unnoticed during normal operation. Test failover to confirm that

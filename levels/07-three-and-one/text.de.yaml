@@ -1,7 +1,7 @@
 title: N+1-Failover mit Antiaffinität
 summary: >-
-  Sorgen Sie dafür, dass drei virtuelle Exchange-Server in einem Cluster mit vier Knoten auch nach zwei
-  Ausfällen auf getrennten Knoten laufen.
+  Konfigurieren Sie einen Cluster mit vier Knoten so, dass drei virtuelle Exchange-Server auch nach zwei
+  Ausfällen getrennt voneinander laufen.
 briefing:
   - >-
     Situation: Es ist Montag, 9:30 Uhr. In einem Aktiv/Passiv-Cluster mit vier Knoten laufen drei virtuelle
@@ -12,8 +12,8 @@ briefing:
     nach dem ersten Ausfall dafür, dass wieder ein passiver Knoten bereitsteht.
   - >-
     Vorgaben: In einem Cluster dieser Größe kann pro Knoten nur ein virtueller Exchange-Server laufen. Der
-    Clusterdienst berücksichtigt diese Grenze bei der Wahl des Zielknotens nicht. Überschreitet eine Gruppe
-    ihren Failoverschwellenwert, bleibt sie im Fehlerzustand.
+    Clusterdienst berücksichtigt diese Einschränkung bei der Wahl des Zielknotens nicht. Überschreitet eine
+    Gruppe ihren Failoverschwellenwert, bleibt sie im Fehlerzustand.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: EVS1, value: "300 Benutzer, auf NODE1, Datenträger S" }
@@ -62,11 +62,11 @@ objectives:
       - >-
         Wenn die Antiaffinität konfiguriert ist und ein passiver Knoten bereitsteht, müssen Sie nicht
         eingreifen.
-      - Prüfen Sie, ob der passive Knoten EVS2 übernimmt.
+      - Prüfen Sie, ob EVS2 vom passiven Knoten übernommen wird.
       - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - >-
-          Falls EVS2 im Fehlerzustand bleibt, schalten Sie die Gruppe offline. Verschieben Sie sie dann auf
-          den passiven Knoten und schalten Sie sie wieder online.
+          Falls EVS2 im Fehlerzustand bleibt, schalten Sie die Gruppe offline. Verschieben Sie die Gruppe dann
+          auf den passiven Knoten und schalten Sie sie wieder online.
 lessons:
   - >-
     In einem Cluster mit drei oder mehr Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen.

@@ -1,14 +1,14 @@
 title: N+1 failover with anti-affinity
 summary: >-
-  Keep three Exchange Virtual Servers on separate nodes of a four-node cluster through two consecutive
-  failures.
+  Configure a four-node cluster to keep three Exchange Virtual Servers on separate nodes, even after two
+  consecutive failures.
 briefing:
   - >-
     Situation: It is 9:30 AM on Monday. A four-node active/passive cluster hosts three Exchange Virtual
     Servers for 800 users. NODE4 is the passive node. Two nodes will fail today, several hours apart.
   - >-
     Task: Configure the groups to fail over to the passive node. After the first failure, make sure that a
-    passive node is available for the second.
+    passive node is available again before the second failure occurs.
   - >-
     Constraints: In a cluster of this size, each node can host only one Exchange Virtual Server. The Cluster
     service does not consider this limit when it selects a failover target. A group that exceeds its failover
@@ -32,7 +32,7 @@ objectives:
         The cluster places groups with the same anti-affinity class on different nodes whenever possible. This
         property is not available in Cluster Administrator, so you must set it at a command prompt.
       - - >-
-          On any node, run this command at a command prompt: cluster group EVS1 /prop
+          At a command prompt on any node, run the following command: cluster group EVS1 /prop
           AntiAffinityClassNames="Microsoft Exchange Virtual Server"
         - Repeat the command for EVS2 and EVS3.
         - If EVS1 remains in the Failed state, move it to NODE4 and bring it online.
@@ -55,13 +55,13 @@ objectives:
       - Verify that EVS2 fails over to the passive node.
       - - Select “Next event” to skip ahead to the failure.
         - >-
-          If EVS2 remains in the Failed state, take it offline, move it to the passive node, and bring it
-          online.
+          If EVS2 remains in the Failed state, take it offline. Then move the group to the passive node and
+          bring it online.
 lessons:
   - >-
-    In a cluster with three or more nodes, each node can host only one Exchange Virtual Server, and at least
-    one node must be passive.
+    In a cluster with three or more nodes, each node can host only one Exchange Virtual Server. At least one
+    node must be passive.
   - >-
     The cluster selects a failover target without checking whether Exchange can start there. Use anti-affinity
-    to avoid nodes that already host an Exchange Virtual Server.
+    to direct failovers away from nodes that already host an Exchange Virtual Server.
   - After one node fails, an N+1 cluster has no spare capacity. Repair the node before another failure occurs.

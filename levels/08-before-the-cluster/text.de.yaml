@@ -35,8 +35,8 @@ objectives:
       second-node: Zweiten Knoten hinzufügen
     hints:
       - >-
-        Prüfen Sie vor dem Formatieren den Typ der gemeinsamen Datenträger. Kontrollieren Sie die
-        Domänenmitgliedschaft von NODE2, bevor Sie ihn hinzufügen.
+        Prüfen Sie vor dem Formatieren den Typ der gemeinsamen Datenträger. Prüfen Sie, ob NODE2 Mitglied der
+        Domäne ist, bevor Sie den Server zum Cluster hinzufügen.
       - >-
         Der Cluster unterstützt nur Basisdatenträger. Für den Domänenbeitritt muss der DNS-Server der Domäne
         erreichbar sein. Die Mitgliedschaft wird nach einem Neustart wirksam.
@@ -61,7 +61,7 @@ objectives:
         Außerdem muss Active Directory für Exchange vorbereitet sein.
       - >-
         Erstellen Sie in der Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator.
-        Bereiten Sie dann zuerst die Gesamtstruktur und danach die Domäne vor.
+        Bereiten Sie dann die Gesamtstruktur und anschließend die Domäne vor.
       - - >-
           Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf Cluster Group und wählen Sie
           „Neu“ > „Ressource“.
@@ -86,8 +86,8 @@ objectives:
         Reihenfolge Sie die Ressourcen erstellen müssen.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
-        und vom Datenträger abhängt.
+        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
           Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
@@ -112,8 +112,8 @@ objectives:
         Knoten.
       - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
         - >-
-          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource und beheben Sie die Ursache.
-          Schalten Sie die Gruppe dann online.
+          Falls EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource und beheben Sie den
+          Fehler. Schalten Sie die Gruppe dann online.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -123,15 +123,15 @@ objectives:
         der Knoten dem Cluster wieder bei.
       - - Warten Sie, bis der Clusterdienst neu gestartet wurde.
         - >-
-          Falls der Knoten inaktiv bleibt, starten Sie seinen Clusterdienst unter „Dienste“ oder in der
-          Clusterverwaltung.
+          Falls der Knoten inaktiv bleibt, starten Sie dort den Clusterdienst. Verwenden Sie dazu die Konsole
+          „Dienste“ oder die Clusterverwaltung.
 lessons:
   - >-
     Prüfen Sie vorab Datenträger, Domänenmitgliedschaft und Active Directory. Eine fehlende Voraussetzung
     führt oft erst mehrere Schritte später zu einem Fehler.
   - >-
-    Greifen zwei Server ohne Cluster auf denselben Datenträger zu, können Daten beschädigt werden. Schalten
-    Sie den zweiten Server deshalb erst ein, wenn der Cluster erstellt ist.
+    Wenn zwei Server vor dem Erstellen des Clusters auf denselben Datenträger zugreifen, können Daten
+    beschädigt werden. Schalten Sie den zweiten Server deshalb erst ein, wenn der Cluster erstellt ist.
   - >-
-    Windows startet den Clusterdienst nach einem Absturz neu. Das Failover ist dann bereits erfolgt, und die
-    Gruppen bleiben auf dem anderen Knoten.
+    Windows startet den Clusterdienst nach einem Absturz neu. Zu diesem Zeitpunkt ist das Failover bereits
+    erfolgt. Die Gruppen verbleiben auf dem anderen Knoten.

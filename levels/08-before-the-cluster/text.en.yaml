@@ -5,7 +5,7 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Thursday. You have two servers and a storage array from a canceled project.
-    The cabling is correct, but the shared disks are dynamic, NODE2 is not a domain member, and Active
+    The cabling is correct. However, the shared disks are dynamic, NODE2 is not a domain member, and Active
     Directory has not been prepared for Exchange. NODE1 is running, and NODE2 is off.
   - >-
     Task: Build the cluster and provide email for 200 users by the end of the day. To save time, check the
@@ -58,8 +58,8 @@ objectives:
         Exchange Setup requires a specific Windows service to be running as a cluster resource. Active
         Directory must also be prepared for Exchange.
       - >-
-        Create a Distributed Transaction Coordinator resource in the Cluster Group. Then prepare the forest
-        and the domain, in that order.
+        Create a Distributed Transaction Coordinator resource in the Cluster Group. Then prepare the forest,
+        followed by the domain.
       - - In Cluster Administrator, right-click Cluster Group and select “New” > “Resource”.
         - >-
           Create a Distributed Transaction Coordinator resource named MSDTC. Keep both nodes as possible
@@ -79,7 +79,7 @@ objectives:
       - An Exchange Virtual Server is a cluster group. Create its resources in dependency order.
       - >-
         Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
-        group and bring the group online. Then create the System Attendant resource, which depends on the
+        group and bring the group online. Then create the System Attendant resource with dependencies on the
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
@@ -104,8 +104,8 @@ objectives:
       - Monitor the groups on the surviving node and the Cluster service on the affected node.
       - - If both nodes can host EVS1, the group fails over automatically.
         - >-
-          If EVS1 does not come online, find the failed resource and fix the cause. Then bring the group
-          online.
+          If EVS1 does not come online, identify the failed resource and correct the problem. Then bring the
+          group online.
   redundancy:
     title: Restore redundancy
     hints:
@@ -114,7 +114,9 @@ objectives:
         The Service Control Manager restarts the Cluster service automatically. The node rejoins the cluster
         after about a minute.
       - - Wait for the Cluster service to restart.
-        - If the node remains down, start its Cluster service from Services or Cluster Administrator.
+        - >-
+          If the node is still down, use Services or Cluster Administrator to start the Cluster service on
+          that node.
 lessons:
   - >-
     Check the disks, domain membership, and Active Directory before you begin. A missing prerequisite often
@@ -123,5 +125,5 @@ lessons:
     Two servers can corrupt a shared disk if they both access it before the cluster exists. Keep the second
     server off until you have created the cluster.
   - >-
-    Windows restarts the Cluster service after a crash. By then, the groups have already failed over, and they
-    remain on the other node.
+    Windows restarts the Cluster service after a crash. By the time the service restarts, the groups have
+    already failed over. They remain on the other node.

@@ -4,17 +4,17 @@ summary: >-
   gemeinsamem SCSI-Bus auf.
 briefing:
   - >-
-    Situation: Es ist Freitag, 8:00 Uhr. Das Budget für einen kleinen Cluster ist genehmigt, die Planung
-    übernehmen Sie selbst. NODE1 ist bereits eingebaut und hat einen Netzwerkadapter sowie drei freie
+    Situation: Es ist Freitag, 8:00 Uhr. Das Budget für einen kleinen Cluster ist genehmigt. Sie sind für die
+    Planung verantwortlich. NODE1 ist bereits eingebaut und hat einen Netzwerkadapter sowie drei freie
     Steckplätze. Das Teileregal enthält mehr Server, Speichersysteme und Karten, als Sie benötigen.
   - >-
     Aufgabe: Bauen Sie bis heute Abend einen Exchange-Cluster mit zwei Knoten für 200 Benutzer auf. Schließen
     Sie das Speichersystem zwischen den beiden Servern an einen parallelen SCSI-Bus an. Alternativ können Sie
     das iSCSI-Speichersystem mit dem vorhandenen Switch verbinden.
   - >-
-    Vorgaben: Nicht alle Teile eignen sich für einen Cluster. Beachten Sie die Windows-Edition und die Liste
-    der unterstützten Clusterhardware. Statten Sie beide Knoten identisch aus. Alle Teile haben noch ihre
-    Werkseinstellungen.
+    Vorgaben: Verwenden Sie nur Teile, die sich für einen Cluster eignen. Beachten Sie die Windows-Edition und
+    die Liste der zertifizierten Clusterhardware. Statten Sie beide Knoten identisch aus. Alle Teile haben
+    noch ihre Werkseinstellungen.
 plan:
   - { label: Einbauplätze, value: "NODE2 unter NODE1; Speichersystem unter dem Domänencontroller" }
   - { label: Karten pro Server, value: "Netzwerkkarte in Steckplatz 1, SCSI-Controller in Steckplatz 2" }
@@ -50,15 +50,15 @@ objectives:
         Öffnen Sie zuerst das Teileregal. Jeder Knoten benötigt zwei Netzwerkadapter und einen Controller für
         den gemeinsamen Bus.
       - >-
-        Wählen Sie einen Server mit derselben Windows-Edition wie NODE1 und bauen Sie in beide Server die
+        Wählen Sie einen Server mit derselben Windows-Edition wie NODE1. Bauen Sie in beide Server die
         gleichen Karten ein. Jedes Gerät am Bus benötigt eine eindeutige SCSI-ID. Terminieren Sie den Bus nur
         an den beiden Enden.
       - - >-
           Wählen Sie „Teileregal“. Bauen Sie den Server mit drei Steckplätzen als NODE2 und das für Cluster
           zertifizierte SCSI-Speichersystem als ARRAY1 ein.
         - >-
-          Bauen Sie in beide ausgeschalteten Knoten je eine Netzwerkkarte (Steckplatz 1) und einen
-          SCSI-Controller (Steckplatz 2) ein.
+          Stellen Sie sicher, dass beide Knoten ausgeschaltet sind. Bauen Sie dann jeweils eine Netzwerkkarte
+          (Steckplatz 1) und einen SCSI-Controller (Steckplatz 2) ein.
         - >-
           Legen Sie unter „Verkabelungsliste“ > „Einstellungen“ für NODE2 die SCSI-ID 6 fest und deaktivieren
           Sie die Terminierung von ARRAY1.
@@ -105,8 +105,8 @@ objectives:
         Reihenfolge Sie die Ressourcen erstellen müssen.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
-        und vom Datenträger abhängt.
+        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
           Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
@@ -133,12 +133,12 @@ objectives:
         EVS1.
       - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
         - >-
-          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource und beheben Sie die Ursache.
-          Schalten Sie die Gruppe dann online.
+          Falls EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource und beheben Sie den
+          Fehler. Schalten Sie die Gruppe dann online.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
-      - Der ausgefallene Knoten hat keinen Strom. Prüfen Sie seine Netzteile.
+      - Der ausgefallene Knoten wird nicht mit Strom versorgt. Prüfen Sie seine Netzteile.
       - Schließen Sie den Knoten wieder an die Steckdosenleiste und die USV an und schalten Sie ihn ein.
       - - >-
           Schließen Sie ein Netzteil des ausgefallenen Knotens an PDU-A und das andere an UPS-A an. Drücken
@@ -150,16 +150,16 @@ lessons:
     auf die Datenträger zugreifen. Der Cluster verliert dann das Quorum, sobald Sie den zweiten Knoten
     einschalten.
   - >-
-    Ein paralleler SCSI-Bus muss an beiden Enden terminiert sein, dazwischen jedoch nicht. Er unterstützt nur
-    zwei Knoten. Für größere Cluster eignet sich Fibre Channel mit Switch.
+    Ein paralleler SCSI-Bus muss an beiden Enden terminiert sein. Weitere Terminierungen sind nicht zulässig.
+    Ein solcher Bus unterstützt nur zwei Knoten. Für größere Cluster eignet sich Fibre Channel mit Switch.
   - >-
-    Ein Fibre-Channel-Hub verbindet alle Geräte zu einer Schleife (Arbitrated Loop), die ebenfalls nur zwei
-    Knoten unterstützt. Wird ein Gerät hinzugefügt oder entfernt, sind alle Zugriffe unterbrochen, bis die
-    Schleife neu initialisiert ist.
+    Ein Fibre-Channel-Hub verbindet alle Geräte zu einer Schleife (Arbitrated Loop). Auch diese Topologie ist
+    auf zwei Knoten beschränkt. Wird ein Gerät hinzugefügt oder entfernt, sind alle Zugriffe unterbrochen, bis
+    die Schleife neu initialisiert ist.
   - >-
     Ein iSCSI-Speichersystem wird über das Netzwerk angebunden und unterstützt bis zu acht Knoten. Ein Server
-    kann nur auf die Datenträger zugreifen, solange sein iSCSI-Initiator angemeldet ist. Nach einem Neustart
-    werden nur beständige Ziele automatisch wieder verbunden.
+    kann nur auf die Datenträger zugreifen, solange sein iSCSI-Initiator angemeldet ist. Damit die Verbindung
+    nach einem Neustart automatisch wiederhergestellt wird, konfigurieren Sie ein beständiges Ziel.
   - >-
     Clusterhardware wird als Gesamtlösung zertifiziert. Eine funktionierende Kombination von Einzelkomponenten
     ist nicht automatisch eine unterstützte Konfiguration.

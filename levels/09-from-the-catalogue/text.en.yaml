@@ -4,17 +4,16 @@ summary: >-
   SCSI bus.
 briefing:
   - >-
-    Situation: It is 8:00 AM on Friday. You have a budget for a small cluster but must design it yourself.
-    NODE1 is in the rack with one network adapter and three empty slots. The parts shelf holds more servers,
-    storage arrays, and cards than you need.
+    Situation: It is 8:00 AM on Friday. The budget for a small cluster has been approved, and you are
+    responsible for the design. NODE1 is already in the rack. It has one network adapter and three empty
+    slots. The parts shelf holds more servers, storage arrays, and cards than you need.
   - >-
-    Task: Build a two-node cluster that provides email for 200 users by this evening. Connect the storage
-    array to a parallel SCSI bus with one server at each end. Alternatively, connect the iSCSI array to the
-    existing switch.
+    Task: By this evening, build a two-node Exchange cluster for 200 users. Connect the storage array to a
+    parallel SCSI bus with one server at each end. Alternatively, connect the iSCSI array to the existing
+    switch.
   - >-
-    Constraints: Some parts are not suitable for a cluster. Check the Windows edition and the list of
-    supported cluster hardware, and equip both nodes identically. All parts have their factory default
-    settings.
+    Constraints: Use only parts that are suitable for a cluster. Check the Windows edition and the list of
+    certified cluster hardware. Equip both nodes identically. All parts have their factory default settings.
 plan:
   - { label: Rack positions, value: "NODE2 below NODE1; storage array below the domain controller" }
   - { label: Cards in each server, value: "Network adapter in slot 1, SCSI controller in slot 2" }
@@ -46,10 +45,12 @@ objectives:
       domain: Join the nodes to the domain
       second-node: Add the second node
     hints:
-      - Start at the parts shelf. Each node needs two network adapters and a controller for the shared bus.
       - >-
-        Choose a server with the same Windows edition as NODE1, and install identical cards in both servers.
-        Each device on the bus needs a unique SCSI ID. Terminate the bus only at its two ends.
+        Start by reviewing the hardware on the parts shelf. Each node needs two network adapters and a
+        controller for the shared bus.
+      - >-
+        Choose a server with the same Windows edition as NODE1. Install identical cards in both servers. Each
+        device on the bus needs a unique SCSI ID. Terminate the bus only at its two ends.
       - - >-
           Select “Parts shelf”. Install the three-slot server as NODE2 and the cluster-certified SCSI array as
           ARRAY1.
@@ -62,7 +63,7 @@ objectives:
           NIC2 ports to each other.
         - Connect SCSI1 on NODE1 to port A0 on ARRAY1. Connect SCSI1 on NODE2 to port B0.
         - >-
-          Turn on ARRAY1 and NODE1. On NODE1, configure the IP addresses, initialize the shared disks, and
+          Turn on ARRAY1 and NODE1. On NODE1, configure the IP addresses. Then initialize the shared disks and
           format them as drives Q and S.
         - Create the svc-cluster account, and then create the cluster.
         - Turn on NODE2 and configure its IP addresses.
@@ -96,7 +97,7 @@ objectives:
       - An Exchange Virtual Server is a cluster group. Create its resources in dependency order.
       - >-
         Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
-        group and bring the group online. Then create the System Attendant resource, which depends on the
+        group and bring the group online. Then create the System Attendant resource with dependencies on the
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
@@ -116,11 +117,11 @@ objectives:
     title: Survive a power failure on one node
     hints:
       - The bus remains terminated when a node loses power, so the other node can take over the disks.
-      - Open Cluster Administrator on the surviving node and watch EVS1 fail over.
+      - In Cluster Administrator on the surviving node, watch EVS1 fail over.
       - - If both nodes can host EVS1, the group fails over automatically.
         - >-
-          If EVS1 does not come online, find the failed resource and fix the cause. Then bring the group
-          online.
+          If EVS1 does not come online, identify the failed resource and correct the problem. Then bring the
+          group online.
   redundancy:
     title: Restore redundancy
     hints:
@@ -133,17 +134,17 @@ objectives:
 lessons:
   - >-
     SCSI controllers use ID 7 by default. If two controllers on a bus have the same ID, neither can access the
-    disks, and the cluster loses quorum as soon as you turn on the second node.
+    disks. As a result, the cluster loses quorum as soon as you turn on the second node.
   - >-
     A parallel SCSI bus must be terminated at both ends and nowhere else. It supports only two nodes. For
     larger clusters, you can use switched Fibre Channel.
   - >-
-    A Fibre Channel hub connects devices in an arbitrated loop, which also supports only two nodes. Whenever a
-    device joins or leaves the loop, I/O pauses while the loop reinitializes.
+    A Fibre Channel hub connects devices in an arbitrated loop. This topology is also limited to two nodes.
+    Whenever a device joins or leaves the loop, I/O pauses while the loop reinitializes.
   - >-
     An iSCSI array connects over the network and supports up to eight nodes. A server can access the disks
-    only while its iSCSI initiator is logged on. To reconnect automatically after a restart, make the target
-    persistent.
+    only while its iSCSI initiator is logged on. To restore the connection automatically after a restart,
+    configure a persistent target.
   - >-
     Cluster hardware is certified as a complete solution. A combination of components can work correctly and
     still be unsupported.

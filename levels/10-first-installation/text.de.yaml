@@ -8,12 +8,13 @@ briefing:
     verkabelt. NODE2 war zuvor zwei Jahre eingelagert. Ihnen stehen CDs mit vier Editionen von Windows Server
     2003 zur Verfügung. Das Speichersystem ist ausgeschaltet.
   - >-
-    Aufgabe: Installieren Sie eine geeignete Windows-Edition, erstellen Sie den Cluster und stellen Sie noch
-    heute Postfächer für 150 Benutzer bereit.
+    Aufgabe: Installieren Sie eine geeignete Windows-Edition und erstellen Sie den Cluster. Noch heute müssen
+    Postfächer für 150 Benutzer verfügbar sein.
   - >-
-    Vorgaben: Ohne Cluster können zwei Server auf einem gemeinsamen Datenträger gegenseitig ihre Daten
-    überschreiben. Konfigurieren Sie zuerst die Netzwerke. Richten Sie dann die Datenträger ein, während nur
-    ein Server läuft. Erstellen Sie den Cluster, bevor Sie den zweiten Server wieder einschalten.
+    Vorgaben: Bis der Cluster erstellt ist, darf nur ein Server auf die gemeinsamen Datenträger zugreifen.
+    Andernfalls kann ein Server die Daten des anderen überschreiben. Konfigurieren Sie zuerst die Netzwerke.
+    Richten Sie dann die Datenträger ein, während nur ein Server läuft. Erstellen Sie den Cluster, bevor Sie
+    den zweiten Server wieder einschalten.
 plan:
   - { label: Windows, value: "Computernamen NODE1 und NODE2, Arbeitsgruppe WORKGROUP, Edition nach Wahl" }
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
@@ -91,8 +92,8 @@ objectives:
         Reihenfolge Sie die Ressourcen erstellen müssen.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie diese online. Erstellen Sie dann die Systemaufsicht, die vom Netzwerknamen
-        und vom Datenträger abhängt.
+        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
           Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
@@ -117,8 +118,8 @@ objectives:
         EVS1.
       - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
         - >-
-          Falls EVS1 nicht online geht, suchen Sie die fehlgeschlagene Ressource und beheben Sie die Ursache.
-          Schalten Sie die Gruppe dann online.
+          Falls EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource und beheben Sie den
+          Fehler. Schalten Sie die Gruppe dann online.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -132,14 +133,15 @@ objectives:
         - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
 lessons:
   - >-
-    Die Windows-Edition legen Sie zu Beginn der Installation fest. Bei einer falschen Wahl müssen Sie Windows
-    neu installieren.
+    Die Windows-Edition legen Sie zu Beginn der Installation fest. Wenn Sie die falsche Edition auswählen,
+    müssen Sie Windows neu installieren.
   - >-
     Beide Server können auf einen gemeinsamen Datenträger zugreifen, sobald sie mit ihm verbunden sind. Bis
     der Clusterdienst den Datenträger verwaltet, darf ihn nur ein Server verwenden.
   - >-
     Konfigurieren Sie die Netzwerke bei ausgeschaltetem Speichersystem. Richten Sie dann die Datenträger von
-    einem Server aus ein, erstellen Sie den Cluster und fügen Sie die übrigen Knoten einzeln hinzu.
+    einem Server aus ein und erstellen Sie den Cluster. Fügen Sie zuletzt die übrigen Knoten nacheinander
+    hinzu.
   - >-
     Die Kerberos-Authentifizierung schlägt fehl, wenn die Uhrzeit eines Computers um mehr als fünf Minuten von
     der des Domänencontrollers abweicht.

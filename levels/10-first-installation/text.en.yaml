@@ -5,13 +5,15 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:30 AM on Monday. Two servers were racked and cabled over the weekend, but neither has
-    an operating system. NODE2 spent the last two years in a warehouse. You have CDs for four editions of
-    Windows Server 2003. The storage array is off.
-  - "Task: Install a suitable edition of Windows, build the cluster, and provide email for 150 users today."
+    an operating system. NODE2 was stored in a warehouse for the past two years. You have CDs for four
+    editions of Windows Server 2003. The storage array is off.
   - >-
-    Constraints: Until the cluster exists, two servers that access the same disk can overwrite each other's
-    data. Configure the networks first, and then prepare the disks with only one server running. Create the
-    cluster before you turn the second server back on.
+    Task: Install a suitable edition of Windows and build the cluster. Mailboxes for 150 users must be
+    available by the end of the day.
+  - >-
+    Constraints: Until you create the cluster, allow only one server to access the shared disks. Otherwise,
+    the servers can overwrite each other's data. Configure the networks first, and then prepare the disks with
+    only one server running. Create the cluster before you turn the second server back on.
 plan:
   - { label: Windows, value: "Computer names NODE1 and NODE2, workgroup WORKGROUP, edition of your choice" }
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
@@ -77,7 +79,7 @@ objectives:
       - An Exchange Virtual Server is a cluster group. Create its resources in dependency order.
       - >-
         Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
-        group and bring the group online. Then create the System Attendant resource, which depends on the
+        group and bring the group online. Then create the System Attendant resource with dependencies on the
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
@@ -97,19 +99,19 @@ objectives:
     title: Fail over when a node stops responding
     hints:
       - A server's LEDs remain lit even when Windows has stopped responding.
-      - Open Cluster Administrator on the surviving node and watch EVS1 fail over.
+      - In Cluster Administrator on the surviving node, watch EVS1 fail over.
       - - If both nodes can host EVS1, the group fails over automatically.
         - >-
-          If EVS1 does not come online, find the failed resource and fix the cause. Then bring the group
-          online.
+          If EVS1 does not come online, identify the failed resource and correct the problem. Then bring the
+          group online.
   redundancy:
     title: Restore redundancy
     hints:
       - Briefly pressing the power button has no effect on an unresponsive server.
       - To force a server to turn off, hold its power button for four seconds.
       - - >-
-          In the rack room, hold the power button on {hit:server-hangs|the unresponsive node} until the server
-          turns off. Then press the button again.
+          In the rack room, press and hold the power button on {hit:server-hangs|the unresponsive node} until
+          the server turns off. Then press the button again.
         - Wait for Windows to start. The node rejoins the cluster automatically.
 lessons:
   - >-
@@ -119,8 +121,8 @@ lessons:
     Both servers can access a shared disk as soon as they are connected to it. Until the Cluster service
     manages the disk, use it from only one server.
   - >-
-    Configure the networks while the storage array is off. Then prepare the disks from one server, create the
-    cluster, and add the remaining nodes one at a time.
+    Configure the networks while the storage array is off. Next, prepare the disks from one server and create
+    the cluster. Finally, add the remaining nodes one at a time.
   - >-
     Kerberos authentication fails if a computer's clock differs from the domain controller's clock by more
     than five minutes.

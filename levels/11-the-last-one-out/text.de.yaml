@@ -8,9 +8,9 @@ briefing:
     Möglicherweise hat EVS3 aber noch Rollen, auf die andere Server angewiesen sind. Der zugehörige Knoten
     NODE3 wird heute Nachmittag an eine andere Abteilung übergeben.
   - >-
-    Aufgabe: Entfernen Sie EVS3, deinstallieren Sie Exchange auf NODE3 und entfernen Sie dann den Knoten aus
-    dem Cluster. Es genügt nicht, EVS3 offline zu schalten: Solange er in Active Directory eingetragen ist,
-    senden andere Server weiter Nachrichten an ihn.
+    Aufgabe: Entfernen Sie EVS3 und deinstallieren Sie Exchange auf NODE3. Entfernen Sie anschließend den
+    Knoten aus dem Cluster. Es genügt nicht, EVS3 offline zu schalten. Solange EVS3 in Active Directory
+    eingetragen ist, senden andere Server weiterhin Nachrichten dorthin.
   - >-
     Vorgaben: Die 550 Benutzer auf EVS1 und EVS2 müssen weiterarbeiten können. Die Hardware ist alt und könnte
     ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne Exchange als Failoverziel gewählt werden.
@@ -25,8 +25,9 @@ objectives:
     title: EVS3 aus Cluster und Active Directory entfernen
     hints:
       - >-
-        Suchen Sie die Ressource, die EVS3 in Active Directory registriert hat. Ihr Kontextmenü enthält einen
-        Befehl zum Entfernen, für den bestimmte Voraussetzungen erfüllt sein müssen.
+        Suchen Sie die Ressource, über die EVS3 in Active Directory registriert wurde. Das Kontextmenü dieser
+        Ressource enthält einen Befehl zum Entfernen des virtuellen Servers. Der Befehl ist nur verfügbar,
+        wenn alle Voraussetzungen erfüllt sind.
       - >-
         Schalten Sie die Gruppe EVS3 offline und öffnen Sie das Kontextmenü der Systemaufsicht. Wählen Sie
         nicht „Löschen“. Ist der Befehl zum Entfernen deaktiviert, wird angezeigt, welche Rolle Sie zuerst
@@ -49,7 +50,7 @@ objectives:
   program:
     title: Exchange auf NODE3 deinstallieren
     hints:
-      - Verwenden Sie für die Deinstallation Exchange-Setup.
+      - Verwenden Sie Exchange-Setup, um Exchange zu deinstallieren.
       - >-
         Führen Sie Setup lokal auf NODE3 aus. Die Deinstallation ist nur möglich, wenn sich auf dem Knoten
         kein virtueller Server befindet.
@@ -63,10 +64,10 @@ objectives:
       - >-
         Solange NODE3 zum Cluster gehört, kommt er als Failoverziel infrage. Ein virtueller Server könnte dort
         jedoch nicht starten.
-      - Bevor Sie einen Knoten entfernen können, müssen Sie dessen Clusterdienst beenden.
+      - Bevor Sie einen Knoten entfernen können, müssen Sie den Clusterdienst auf diesem Knoten beenden.
       - >-
-        Klicken Sie in der Clusterverwaltung eines anderen Knotens mit der rechten Maustaste auf NODE3 und
-        wählen Sie „Clusterdienst beenden“. Sobald NODE3 inaktiv ist, wählen Sie „Knoten entfernen“.
+        Öffnen Sie auf einem anderen Knoten die Clusterverwaltung. Klicken Sie mit der rechten Maustaste auf
+        NODE3 und wählen Sie „Clusterdienst beenden“. Sobald NODE3 inaktiv ist, wählen Sie „Knoten entfernen“.
   survive:
     title: Knotenausfall überstehen
     hints:
@@ -74,20 +75,20 @@ objectives:
       - NODE4 ist der einzige passive Knoten, auf dem Exchange installiert ist.
       - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - >-
-          Falls EVS1 auf einem Knoten ohne Exchange fehlgeschlagen ist, verschieben Sie die Gruppe auf NODE4
-          und schalten Sie sie online.
+          Falls der Start von EVS1 auf einem Knoten ohne Exchange fehlgeschlagen ist, verschieben Sie die
+          Gruppe auf NODE4 und schalten Sie sie online.
 lessons:
   - >-
     Auch ein Server ohne Postfächer kann Routinggruppenmaster sein oder den Empfängeraktualisierungsdienst
     ausführen. Übertragen Sie diese Rollen, bevor Sie den Server entfernen.
   - >-
-    Um einen leeren virtuellen Server zu entfernen, schalten Sie ihn offline und wählen Sie im Kontextmenü der
-    Systemaufsicht „Virtuellen Exchange-Server entfernen“. Wenn Sie die Ressource nur löschen, bleibt das
-    Serverobjekt in Active Directory zurück.
+    Um einen leeren virtuellen Server zu entfernen, schalten Sie ihn zunächst offline. Wählen Sie dann im
+    Kontextmenü der Systemaufsicht „Virtuellen Exchange-Server entfernen“. Wenn Sie die Ressource nur löschen,
+    bleibt das Serverobjekt in Active Directory zurück.
   - Der virtuelle Server mit dem Message Transfer Agent (MTA) muss zuletzt entfernt werden.
   - >-
-    Deinstallieren Sie Exchange mit Setup. Auf dem letzten Knoten entfernt Setup auch die
+    Deinstallieren Sie Exchange mit dem Setupprogramm. Auf dem letzten Knoten entfernt Setup auch die
     Exchange-Ressourcentypen aus dem Cluster.
   - >-
-    Bleibt ein Knoten nach der Deinstallation von Exchange möglicher Besitzer, kann er als Failoverziel
-    gewählt werden. Der virtuelle Server startet dort jedoch nicht.
+    Wenn ein Knoten nach der Deinstallation von Exchange weiterhin als möglicher Besitzer eingetragen ist,
+    kann er als Failoverziel gewählt werden. Der virtuelle Server startet dort jedoch nicht.

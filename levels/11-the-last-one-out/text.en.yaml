@@ -8,12 +8,12 @@ briefing:
     might still hold roles that the other servers depend on. NODE3, which hosts EVS3, will be transferred to
     another department this afternoon.
   - >-
-    Task: Remove EVS3, uninstall Exchange from NODE3, and then evict NODE3. Taking EVS3 offline is not enough,
-    because other servers keep sending messages to it as long as it is listed in Active Directory.
+    Task: Remove EVS3, uninstall Exchange from NODE3, and then evict NODE3. Taking EVS3 offline is not enough.
+    As long as EVS3 is listed in Active Directory, other servers continue to send messages to it.
   - >-
-    Constraints: Do not interrupt the 550 users on EVS1 and EVS2. The hardware is aging and could fail. Until
-    you evict NODE3, the cluster can select it as a failover target even if Exchange is no longer installed
-    there.
+    Constraints: Do not interrupt service for the 550 users on EVS1 and EVS2. The hardware is aging and could
+    fail. Until you evict NODE3, the cluster can select it as a failover target even if Exchange is no longer
+    installed there.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: EVS1 (keep), value: "300 users, on NODE1, hosts the cluster's MTA" }
@@ -25,8 +25,9 @@ objectives:
     title: Remove EVS3 from the cluster and Active Directory
     hints:
       - >-
-        Find the resource that registered EVS3 in Active Directory. Its shortcut menu has a removal command,
-        which becomes available when the prerequisites are met.
+        Find the resource that registered EVS3 in Active Directory. The resource's shortcut menu includes a
+        command for removing the virtual server. This command is available only when all prerequisites are
+        met.
       - >-
         Take the EVS3 group offline, and then right-click its System Attendant resource. Do not select
         “Delete”. If the removal command is unavailable, a message explains which role you must transfer
@@ -52,11 +53,13 @@ objectives:
   node:
     title: Evict NODE3 from the cluster
     hints:
-      - While NODE3 is a cluster member, a virtual server could fail over to it and be unable to start.
+      - >-
+        As long as NODE3 is a cluster member, a virtual server could fail over to it but would not start
+        there.
       - Before you can evict a node, you must stop its Cluster service.
       - >-
         In Cluster Administrator on another node, right-click NODE3 and select “Stop Cluster Service”. When
-        its state changes to Down, select “Evict Node”.
+        the node's state changes to Down, select “Evict Node”.
   survive:
     title: Survive a node failure
     hints:
@@ -69,8 +72,9 @@ lessons:
     A server without mailboxes can still be the routing group master or host the Recipient Update Service.
     Transfer these roles before you remove the server.
   - >-
-    To remove an empty virtual server, take it offline and select Remove Exchange Virtual Server on the System
-    Attendant's shortcut menu. Deleting the resource instead leaves the server object in Active Directory.
+    To remove an empty virtual server, first take it offline. Then right-click the System Attendant resource
+    and select “Remove Exchange Virtual Server”. If you delete the resource instead, the server object remains
+    in Active Directory.
   - The virtual server that hosts the message transfer agent (MTA) must be removed last.
   - >-
     Use Setup to uninstall Exchange from a node. On the last node, Setup also removes the Exchange resource

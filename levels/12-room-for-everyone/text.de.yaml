@@ -5,9 +5,10 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Dienstag, 8:00 Uhr. Im Cluster MAILCLUS läuft auf jedem Knoten ein virtueller
-    Exchange-Server. EVS1 hat 320 Postfächer in einem einzigen Postfachspeicher, dessen Sicherung das
-    nächtliche Zeitfenster überschreitet. EVS2 wurde letzte Woche eingerichtet und hat 60 Postfächer. Obwohl
-    EVS2 einwandfrei läuft, wird er unter „Überwachung und Status“ als kritisch gemeldet.
+    Exchange-Server. Auf EVS1 befinden sich 320 Postfächer in einem einzigen Postfachspeicher. Für dessen
+    Sicherung reicht das nächtliche Zeitfenster nicht mehr aus. EVS2 wurde letzte Woche eingerichtet und hat
+    60 Postfächer. Obwohl EVS2 einwandfrei läuft, wird er unter „Überwachung und Status“ als kritisch
+    gemeldet.
   - >-
     Aufgabe: Erstellen Sie auf EVS2 eine Speichergruppe und einen Postfachspeicher für den Vertrieb.
     Verschieben Sie die 120 Postfächer der Abteilung dorthin. Beheben Sie außerdem den Fehlalarm, damit er
@@ -51,8 +52,8 @@ objectives:
         Klicken Sie unter dem Postfachspeicher von EVS1 mit der rechten Maustaste auf „Postfächer“ und wählen
         Sie „Exchange-Aufgaben“.
       - - >-
-          Wählen Sie „Exchange-Aufgaben“ > „Postfach verschieben“. Geben Sie 120 Postfächer und als Ziel den
-          Postfachspeicher Sales auf EVS2 an.
+          Wählen Sie „Exchange-Aufgaben“ > „Postfach verschieben“. Geben Sie 120 Postfächer an und wählen Sie
+          als Ziel den Postfachspeicher Sales auf EVS2 aus.
         - >-
           Wählen Sie die Option zum Überspringen beschädigter Elemente. Andernfalls bleiben einige Postfächer
           auf EVS1 zurück, und Sie müssen den Vorgang wiederholen.
@@ -81,16 +82,16 @@ objectives:
         EVS2 dorthin und stellen Sie die Speicher bereit.
 lessons:
   - >-
-    Ein Knoten kann für alle seine virtuellen Server zusammen höchstens vier Speichergruppen bereitstellen.
-    Prüfen Sie vor dem Anlegen einer Speichergruppe, ob diese Grenze auch nach einem Failover eingehalten
-    wird.
+    Ein Knoten kann insgesamt höchstens vier Speichergruppen bereitstellen, unabhängig von der Anzahl der
+    virtuellen Server. Prüfen Sie vor dem Anlegen einer Speichergruppe, ob diese Grenze auch nach einem
+    Failover eingehalten wird.
   - >-
     Die Daten eines virtuellen Servers müssen auf Datenträgern seiner eigenen Clustergruppe gespeichert sein.
     Verwenden Sie für Transaktionsprotokolle und Datenbanken getrennte Datenträger.
   - >-
-    Das Verschieben eines Postfachs betrifft einen Benutzer für wenige Sekunden. Wenn Sie eine Datenbank
-    verschieben oder ihre Bereitstellung aufheben, sind alle zugehörigen Postfächer für die gesamte Dauer
-    nicht verfügbar.
+    Beim Verschieben eines Postfachs ist nur dieses Postfach für wenige Sekunden gesperrt. Wenn Sie eine
+    Datenbank verschieben oder ihre Bereitstellung aufheben, sind die darin enthaltenen Postfächer erst nach
+    dem erneuten Bereitstellen wieder verfügbar.
   - >-
     Ein dauerhafter Fehlalarm kann echte Störungen verdecken. Überwachen Sie nur die Dienste, die auf dem
     jeweiligen Server laufen sollen.

@@ -5,7 +5,7 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Tuesday. The MAILCLUS cluster runs one Exchange Virtual Server on each node.
-    EVS1 has 320 mailboxes in a single store, and its backup no longer finishes overnight. EVS2 was created
+    EVS1 has 320 mailboxes in a single store that has become too large to back up overnight. EVS2 was created
     last week and has 60 mailboxes. Although EVS2 works normally, Monitoring and Status reports it as
     critical.
   - >-
@@ -59,17 +59,17 @@ objectives:
     hints:
       - If one node can mount all the storage groups, no action is required. Wait for NODE1 to fail.
       - Count the storage groups on both virtual servers, and compare the total with the limit for one node.
-      - If any stores remain dismounted on NODE2, repair NODE1, move EVS2 to it, and mount the stores.
+      - If any stores remain dismounted on NODE2, repair NODE1. Then move EVS2 to NODE1 and mount the stores.
 lessons:
   - >-
     A node can mount up to four storage groups across all its virtual servers. Before you add a storage group,
-    check how many one node would host after a failover.
+    verify that no node would exceed this limit after a failover.
   - >-
     A virtual server's data must be stored on disks in its own cluster group. Keep transaction logs and
     databases on separate disks.
   - >-
-    Moving a mailbox interrupts one user for a few seconds. Moving a database or dismounting a store
-    interrupts all its users until the store is mounted again.
+    Moving a mailbox interrupts access for one user and takes only a few seconds. If you move a database or
+    dismount a store, all mailboxes in that store are unavailable until it is mounted again.
   - >-
     A persistent false alarm can hide a real failure. Monitor only the services that are supposed to run on
     each server.

@@ -6,11 +6,11 @@ briefing:
   - >-
     Situation: Es ist Mittwoch, 8:00 Uhr. NODE1 und NODE2 stehen im Hauptgebäude, NODE3 und das Speichersystem
     im Nebengebäude. NODE3 versorgt 300 Benutzer. Beide Netzwerke nutzen dieselbe Leitung zwischen den
-    Gebäuden. Der Quorumdatenträger macht ungewöhnliche Geräusche. Sein Ausfall würde den Cluster auf allen
-    drei Knoten stilllegen.
+    Gebäuden. Der Quorumdatenträger macht ungewöhnliche Geräusche. Bei seinem Ausfall würde der Clusterdienst
+    auf allen drei Knoten beendet.
   - >-
-    Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt. Halten Sie die
-    Postfächer den ganzen Tag über verfügbar.
+    Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt. Die Postfächer
+    müssen den ganzen Tag über verfügbar bleiben.
   - >-
     Vorgaben: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später wird bei
     Bauarbeiten die Leitung zwischen den Gebäuden unterbrochen. Am frühen Nachmittag fallen beide Knoten im
@@ -26,10 +26,10 @@ objectives:
   disk:
     title: Ausfall des Quorumdatenträgers überstehen
     hints:
-      - Mit der Quorumressource fällt der gesamte Cluster aus, selbst wenn alle Knoten intakt sind.
+      - Der Ausfall der Quorumressource legt den gesamten Cluster still, selbst wenn alle Knoten intakt sind.
       - >-
-        Sie können die Quorumressource im laufenden Betrieb wechseln. Erstellen Sie die neue Ressource,
-        schalten Sie sie online und legen Sie sie dann als Quorumressource fest.
+        Sie können die Quorumressource im laufenden Betrieb wechseln. Erstellen Sie die neue Ressource und
+        schalten Sie sie online. Legen Sie sie dann als Quorumressource fest.
       - - >-
           Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Ressource“. Erstellen Sie in der Cluster
           Group eine Ressource vom Typ Hauptknotensatz und schalten Sie sie online.
@@ -45,7 +45,7 @@ objectives:
         Von Disk Q hängt keine Ressource ab. Entfernen Sie den Datenträger aus der Gruppe, damit er nicht
         wiederholt ein Failover auslöst.
       - - Schalten Sie Disk Q gegebenenfalls offline und löschen Sie die Ressource.
-        - Falls die Cluster Group fehlgeschlagen ist, schalten Sie sie wieder online.
+        - Falls sich die Cluster Group im Fehlerzustand befindet, schalten Sie sie wieder online.
   cut:
     title: Ausfall der Standortverbindung überstehen
     hints:
@@ -89,15 +89,15 @@ objectives:
 lessons:
   - >-
     Ein Cluster mit Quorumdatenträger läuft auch mit nur einem Knoten weiter, der Datenträger ist jedoch ein
-    Single Point of Failure. Ein Hauptknotensatz benötigt keinen Quorumdatenträger, dafür aber mehr als die
-    Hälfte der Knoten.
+    Single Point of Failure. Ein Hauptknotensatz benötigt keinen Quorumdatenträger. Allerdings muss mehr als
+    die Hälfte der Knoten in Betrieb sein.
   - >-
-    Ein Hauptknotensatz mit drei oder vier Knoten verkraftet einen Knotenausfall. Bei fünf Knoten dürfen zwei
-    ausfallen, bei zwei Knoten keiner. Sind die Knoten gleichmäßig auf zwei Standorte verteilt, hat kein
+    Ein Hauptknotensatz mit drei oder vier Knoten toleriert den Ausfall eines Knotens. Bei fünf Knoten dürfen
+    zwei ausfallen, bei zwei Knoten keiner. Sind die Knoten gleichmäßig auf zwei Standorte verteilt, hat kein
     Standort allein die Mehrheit.
   - >-
     In einer Partition ohne Mehrheit wird der Clusterdienst auch auf intakten Knoten beendet. So wird
     verhindert, dass zwei Partitionen auf denselben Datenträger schreiben (Split-Brain).
   - >-
     Erzwingen Sie das Quorum nur, wenn die anderen Knoten nachweislich außer Betrieb sind und bleiben. Ein
-    nicht erreichbarer Knoten kann noch laufen.
+    nicht erreichbarer Knoten ist möglicherweise noch in Betrieb.

@@ -4,11 +4,12 @@ summary: >-
   the main site.
 briefing:
   - >-
-    Situation: It is 8:00 AM on Wednesday. NODE1 and NODE2 are in the main building. NODE3, which serves 300
-    users, is in the annex with the storage array. Both networks share a single link between the buildings.
-    The quorum disk is making unusual noises, and its failure would stop the cluster on all three nodes.
+    Situation: It is 8:00 AM on Wednesday. NODE1 and NODE2 are in the main building. NODE3 and the storage
+    array are in the annex. NODE3 currently serves 300 users. Both networks share a single link between the
+    buildings. The quorum disk is making unusual noises. If it fails, the Cluster service will stop on all
+    three nodes.
   - >-
-    Task: Switch to a quorum model that does not depend on a shared disk, and keep the mailboxes available
+    Task: Switch to a quorum model that does not depend on a shared disk. Keep the mailboxes available
     throughout the day.
   - >-
     Constraints: You must make the change before the quorum disk fails. Later, construction work will cut the
@@ -27,8 +28,8 @@ objectives:
     hints:
       - If the quorum resource fails, the cluster stops even when all its nodes are healthy.
       - >-
-        You can change the quorum resource while the cluster is running. Create the new resource, bring it
-        online, and then designate it as the quorum resource.
+        You can change the quorum resource while the cluster is running. Create the new resource and bring it
+        online. Then designate it as the quorum resource.
       - - >-
           In Cluster Administrator, select “File” > “New” > “Resource”. Create a Majority Node Set resource in
           the Cluster Group and bring it online.
@@ -41,7 +42,7 @@ objectives:
         The former quorum disk is still a resource in the Cluster Group. How does its failure affect the
         group?
       - >-
-        No other resource depends on Disk Q. Remove it so that it does not cause the group to fail over
+        No other resource depends on Disk Q. Delete the disk resource to prevent the group from failing over
         repeatedly.
       - - If Disk Q is still online, take it offline. Then delete the resource.
         - If the Cluster Group has failed, bring it online.
@@ -50,8 +51,8 @@ objectives:
     hints:
       - When the link fails, NODE3 is isolated from the other two nodes. Which partition has a majority?
       - >-
-        Check the System log on NODE3. Its Cluster service stops even though the server is healthy, and EVS1
-        fails over to the partition that has a majority.
+        Check the System log on NODE3. The Cluster service on NODE3 stops even though the server is healthy.
+        EVS1 then fails over to the partition that has a majority.
       - - Select “Next event” to skip ahead to the failure.
         - If the cluster uses a majority node set, no action is required.
         - If the cluster still uses the quorum disk, restore the link immediately.
@@ -60,8 +61,8 @@ objectives:
     hints:
       - Check whether NODE3 can communicate with the other nodes.
       - >-
-        The cable between the two switches is disconnected. After losing quorum, the Cluster service tries to
-        rejoin the cluster every minute.
+        The cable between the two switches is disconnected. After losing quorum, the Cluster service tries
+        once a minute to rejoin the cluster.
       - - Connect a network cable from port 16 on LAN-SW1 to port 16 on LAN-SW2.
         - Wait for NODE3 to rejoin the cluster.
         - Leave EVS1 on its current node. Moving the group would cause more downtime.
@@ -76,8 +77,8 @@ objectives:
         start parameter for this situation.
       - - Wait until the Cluster service stops on NODE3.
         - >-
-          On NODE3, run net start clussvc /forcequorum NODE3 at a command prompt. Alternatively, open Services
-          and start the Cluster service with the start parameter /forcequorum NODE3.
+          At a command prompt on NODE3, run net start clussvc /forcequorum NODE3. Alternatively, in Services,
+          start the Cluster service with the /forcequorum NODE3 parameter.
         - Wait for the groups to come online.
 lessons:
   - >-
@@ -88,8 +89,8 @@ lessons:
     failures, and a two-node cluster tolerates none. If the nodes are split evenly between two sites, neither
     site has a majority on its own.
   - >-
-    The Cluster service stops on nodes in a minority partition, even if they are healthy. This behavior
-    prevents a split-brain condition, in which two partitions write to the same disk.
+    In a minority partition, the Cluster service stops even on healthy nodes. This behavior prevents a
+    split-brain condition, in which two partitions write to the same disk.
   - >-
     Before you force quorum, confirm that the other nodes are down and will stay down. A node that is
     unreachable might still be running.

@@ -5,16 +5,17 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Donnerstag, 13:00 Uhr. NODE1 wurde zum Testen von Exchange als Einzelknotencluster
-    eingerichtet und soll nun für 200 Benutzer in den Produktivbetrieb gehen. NODE2 ist verkabelt und läuft,
-    gehört aber noch nicht zum Cluster.
+    eingerichtet. Nun soll der Cluster mit 200 Benutzern in den Produktivbetrieb gehen. NODE2 ist verkabelt
+    und läuft, gehört aber noch nicht zum Cluster.
   - >-
     Aufgabe: Erstellen Sie in der Clusterverwaltung mit dem Assistenten für Clusteranwendungen einen
-    virtuellen Exchange-Server. Der Assistent legt IP-Adresse und Netzwerknamen in einer neuen Gruppe oder
-    einer vorhandenen Datenträgergruppe an. Sobald die Postfächer verfügbar sind, fügen Sie NODE2 hinzu und
-    bereiten Sie ihn für das Failover vor.
+    virtuellen Exchange-Server. Der Assistent legt die IP-Adresse und den Netzwerknamen entweder in einer
+    neuen Gruppe oder in einer vorhandenen Datenträgergruppe an. Sobald die Postfächer verfügbar sind, fügen
+    Sie NODE2 hinzu und bereiten Sie ihn für das Failover vor.
   - >-
-    Vorgaben: Der Assistent erstellt keine Postfächer und berücksichtigt die Voraussetzungen für Exchange
-    nicht. Etwa zwei Stunden nach der ersten Benutzeranmeldung fällt der aktive Knoten aus.
+    Vorgaben: Die Voraussetzungen für Exchange müssen Sie selbst schaffen. Der Assistent berücksichtigt sie
+    nicht und erstellt auch keine Postfächer. Etwa zwei Stunden nach der ersten Benutzeranmeldung fällt der
+    aktive Knoten aus.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1; Dienstkontokennwort Heart-8eat" }
   - { label: Virtueller Server, value: "EVS1, 10.1.0.31, Maske 255.255.0.0, Netzwerk Public" }
@@ -32,12 +33,12 @@ objectives:
       store: Informationsspeicher online schalten
     hints:
       - >-
-        Der virtuelle Server benötigt IP-Adresse, Netzwerkname, Datenträger und Systemaufsicht. Welche dieser
-        Ressourcen lässt sich erst erstellen, wenn andere bereits online sind?
+        Der virtuelle Server benötigt eine IP-Adresse, einen Netzwerknamen, einen Datenträger und die
+        Systemaufsicht. Welche dieser Ressourcen lässt sich erst erstellen, wenn andere bereits online sind?
       - >-
         Wählen Sie „Datei“ > „Anwendung konfigurieren“ und erstellen Sie einen virtuellen Server in der
-        Gruppe, die Disk S enthält. Geben Sie an, dass Sie die Anwendungsressource später erstellen. Die neuen
-        Ressourcen sind zunächst offline.
+        Gruppe, die Disk S enthält. Geben Sie an, dass Sie die Anwendungsressource später erstellen möchten.
+        Die neuen Ressourcen sind zunächst offline.
       - - >-
           Wählen Sie im Assistenten Disk Group 2 aus und benennen Sie die Gruppe in EVS1 um. Geben Sie den
           Netzwerknamen EVS1 und die IP-Adresse 10.1.0.31 ein. Erstellen Sie noch keine Anwendungsressource.
@@ -53,8 +54,8 @@ objectives:
     title: NODE2 zum Cluster hinzufügen
     hints:
       - >-
-        Der Assistent zum Hinzufügen von Knoten meldet, warum er NODE2 nicht hinzufügen kann. Prüfen Sie, wo
-        das Quorum gespeichert ist und ob ein zweiter Knoten darauf zugreifen könnte.
+        Der Assistent zeigt an, warum NODE2 nicht hinzugefügt werden kann. Prüfen Sie, wo das Quorum
+        gespeichert ist und ob ein zweiter Knoten darauf zugreifen könnte.
       - >-
         Ein lokales Quorum unterstützt nur einen Knoten. Eine andere Ressource, die sich als Quorum eignet,
         ist bereits online.
@@ -67,8 +68,8 @@ objectives:
     hints:
       - NODE2 gehört jetzt zum Cluster. Was fehlt noch, damit die Systemaufsicht dort starten kann?
       - >-
-        Die obere Leiste meldet weiterhin ein Risiko. Auf allen möglichen Besitzern des virtuellen Servers
-        muss dieselbe Software installiert sein.
+        In der oberen Leiste wird weiterhin „Gefährdet“ angezeigt. Auf allen möglichen Besitzern des
+        virtuellen Servers muss dieselbe Software installiert sein.
       - >-
         Installieren Sie Exchange auf NODE2 unter demselben Pfad wie auf NODE1. Warten Sie, bis Setup
         abgeschlossen ist.
@@ -76,22 +77,22 @@ objectives:
     title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
       - >-
-        Wenn die obere Leiste kein Risiko meldet, müssen Sie nicht eingreifen. Warten Sie, bis der Knoten
-        ausfällt.
+        Wenn in der oberen Leiste kein Risiko angezeigt wird, müssen Sie nicht eingreifen. Warten Sie, bis der
+        Knoten ausfällt.
       - >-
         Öffnen Sie die Clusterverwaltung auf dem verbleibenden Knoten und beobachten Sie das Failover von
         EVS1.
       - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - >-
-          Falls EVS1 auf NODE2 nicht startet, prüfen Sie, ob Setup dort abgeschlossen ist und ob beide Knoten
-          mögliche Besitzer aller EVS1-Ressourcen sind.
+          Falls EVS1 auf NODE2 nicht startet, prüfen Sie, ob Setup dort abgeschlossen ist. Außerdem müssen
+          beide Knoten mögliche Besitzer aller EVS1-Ressourcen sein.
 lessons:
   - >-
-    Der Assistent für Clusteranwendungen erstellt IP-Adresse und Netzwerknamen, berücksichtigt aber nicht die
-    Voraussetzungen der Anwendung. Schalten Sie den Netzwerknamen online, bevor Sie die Systemaufsicht
-    erstellen.
+    Der Assistent für Clusteranwendungen erstellt die IP-Adresse und den Netzwerknamen, berücksichtigt aber
+    nicht die Voraussetzungen der Anwendung. Schalten Sie den Netzwerknamen online, bevor Sie die
+    Systemaufsicht erstellen.
   - >-
-    Ein Einzelknotencluster kann fehlgeschlagene Ressourcen neu starten, bietet aber kein Failover. Solange er
+    Ein Einzelknotencluster kann ausgefallene Ressourcen neu starten, bietet aber kein Failover. Solange er
     ein lokales Quorum verwendet, können Sie keinen Knoten hinzufügen.
   - >-
     Ein neuer Knoten wird automatisch möglicher Besitzer jeder Ressource, die auf allen bisherigen Knoten

@@ -4,15 +4,16 @@ summary: >-
   second node.
 briefing:
   - >-
-    Situation: It is 1:00 PM on Thursday. NODE1 was set up as a single-node cluster to evaluate Exchange and
-    is now going into production for 200 users. NODE2 is cabled and running but is not a cluster member.
+    Situation: It is 1:00 PM on Thursday. NODE1 was set up as a single-node cluster to evaluate Exchange. The
+    cluster is now going into production for 200 users. NODE2 is cabled and running but is not a cluster
+    member.
   - >-
-    Task: Create an Exchange Virtual Server by using the Cluster Application Wizard in Cluster Administrator.
+    Task: In Cluster Administrator, use the Cluster Application Wizard to create an Exchange Virtual Server.
     The wizard creates the IP address and network name in either a new group or an existing disk group. When
     users can access their mailboxes, add NODE2 and prepare it for failover.
   - >-
-    Constraints: The wizard does not create mailboxes or handle Exchange prerequisites. The active node will
-    fail about two hours after the first user connects.
+    Constraints: You must meet the Exchange prerequisites yourself. The wizard does not configure them or
+    create mailboxes. The active node will fail about two hours after the first user connects.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, node NODE1; service account password Heart-8eat" }
   - { label: Virtual server, value: "EVS1, 10.1.0.31, mask 255.255.0.0, Public network" }
@@ -34,8 +35,8 @@ objectives:
         these resources can you create only after its dependencies are online?
       - >-
         Select “File” > “Configure Application” and create a virtual server in the existing group that
-        contains Disk S. Choose to create the application resource later. The wizard leaves the new resources
-        offline.
+        contains Disk S. Select the option to create the application resource later. The wizard leaves the new
+        resources offline.
       - - >-
           In the wizard, select Disk Group 2 and rename it EVS1. Enter the network name EVS1 and the IP
           address 10.1.0.31. Do not create an application resource yet.
@@ -64,17 +65,19 @@ objectives:
     title: Prepare NODE2 for failover
     hints:
       - NODE2 is now a cluster member. What else does it need to run the System Attendant?
-      - The top bar still reports a risk. Every possible owner of the virtual server needs the same software.
+      - >-
+        The top bar still shows the “At risk” indicator. The same software must be installed on every possible
+        owner of the virtual server.
       - Install Exchange on NODE2, using the same path as on NODE1. Wait for Setup to finish.
   survive:
     title: Survive the failure of {hit:node-lost|the active node}
     hints:
       - If the top bar reports no risks, no action is required. Wait for the node to fail.
-      - Open Cluster Administrator on the surviving node and watch EVS1 fail over.
+      - In Cluster Administrator on the surviving node, watch EVS1 fail over.
       - - Select “Next event” to skip ahead to the failure.
         - >-
-          If EVS1 fails on NODE2, verify that Setup has finished there and that both nodes are possible owners
-          of every EVS1 resource.
+          If EVS1 fails on NODE2, verify that Setup has finished on that node. Also verify that both nodes are
+          possible owners of every EVS1 resource.
 lessons:
   - >-
     The Cluster Application Wizard creates the IP address and network name, but it does not handle application
@@ -83,5 +86,5 @@ lessons:
     A single-node cluster can restart failed resources but cannot fail over. You cannot add a second node
     while the cluster uses a local quorum.
   - >-
-    A new node automatically becomes a possible owner of each resource that all existing nodes can own. You
-    must still install the application on the new node.
+    If all existing nodes are possible owners of a resource, a new node automatically becomes a possible owner
+    too. You must still install the application on the new node.

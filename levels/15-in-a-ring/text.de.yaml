@@ -1,7 +1,7 @@
 title: Failoverring konfigurieren
 summary: >-
-  Legen Sie in einem Cluster mit vier Knoten die bevorzugten Besitzer so fest, dass beim Failover jeweils der
-  nächste Knoten im Ring übernimmt.
+  Legen Sie in einem Cluster mit vier Knoten die bevorzugten Besitzer so fest, dass jede Gruppe beim Failover
+  auf den nächsten Knoten im Ring wechselt.
 briefing:
   - >-
     Situation: Es ist Dienstag, 9:00 Uhr. Alle vier Knoten sind aktiv: Auf NODE1 läuft Exchange, auf NODE2 die
@@ -12,8 +12,9 @@ briefing:
     Aufgabe: Konfigurieren Sie einen Failoverring: von NODE1 zu NODE2, von NODE2 zu NODE3, von NODE3 zu NODE4
     und von NODE4 zu NODE1.
   - >-
-    Vorgaben: Heute fallen im Abstand von Stunden drei Knoten aus. Die betroffene Gruppe muss jeweils
-    automatisch auf den vorgesehenen Knoten wechseln. Reparieren Sie jeden Knoten, bevor der nächste ausfällt.
+    Vorgaben: Bei jedem Knotenausfall muss die betroffene Gruppe automatisch auf den vorgesehenen Knoten
+    wechseln. Heute fallen im Abstand von einigen Stunden drei Knoten aus. Reparieren Sie den betroffenen
+    Knoten jeweils vor dem nächsten Ausfall.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: EVS1 (300 Benutzer), value: "Reihenfolge: NODE1, NODE2, NODE3, NODE4" }
@@ -40,7 +41,7 @@ objectives:
       - >-
         Der Cluster wählt den Knoten, der in der Liste der bevorzugten Besitzer auf den ausgefallenen Knoten
         folgt.
-      - Prüfen Sie den aktuellen und die bevorzugten Besitzer der Gruppe STOCK.
+      - Prüfen Sie den aktuellen Besitzer und die bevorzugten Besitzer der Gruppe STOCK.
       - - >-
           Falls STOCK keine bevorzugten Besitzer hatte, wurde der Zielknoten zufällig gewählt. Verschieben Sie
           die Gruppe manuell auf NODE3.
@@ -54,13 +55,16 @@ objectives:
         einschalten.
       - - >-
           Verbinden Sie {hit:node-of-stock|den ausgefallenen Knoten} über PSU1 mit PDU-A und über PSU2 mit
-          UPS-A. Verwenden Sie die Ausgänge mit der Nummer des Knotens. Drücken Sie dann den Netzschalter.
+          UPS-A. Verwenden Sie jeweils den Ausgang, dessen Nummer der Knotennummer entspricht. Drücken Sie
+          dann den Netzschalter.
         - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
         - Die Gruppe STOCK kann auf NODE3 bleiben.
   mail:
     title: Knotenausfall überstehen ({hit:node-of-mail|Besitzer von EVS1})
     hints:
-      - NODE2 ist jetzt frei. Prüfen Sie, ob er bei den bevorzugten Besitzern von EVS1 auf NODE1 folgt.
+      - >-
+        NODE2 ist jetzt frei. Prüfen Sie, ob NODE2 in der Liste der bevorzugten Besitzer von EVS1 direkt nach
+        NODE1 steht.
       - Beobachten Sie, welcher Knoten EVS1 übernimmt und wie lange der Ausfall dauert.
       - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - >-
@@ -70,7 +74,7 @@ objectives:
     title: EVS1 auf NODE2 betreiben
     hints:
       - EVS1 wechselt auf den Knoten, der in der Liste der bevorzugten Besitzer auf NODE1 folgt.
-      - Prüfen Sie den aktuellen und die bevorzugten Besitzer der Gruppe EVS1.
+      - Prüfen Sie den aktuellen Besitzer und die bevorzugten Besitzer der Gruppe EVS1.
       - >-
         Falls EVS1 auf einem anderen Knoten läuft, verschieben Sie die Gruppe auf NODE2. Dadurch entsteht für
         300 Benutzer ein weiterer Ausfall, der mit den richtigen bevorzugten Besitzern vermeidbar gewesen
@@ -82,7 +86,8 @@ objectives:
       - NODE1 ist das Failoverziel von NODE4 und muss daher vor dessen Ausfall wieder laufen.
       - - >-
           Verbinden Sie {hit:node-of-mail|den ausgefallenen Knoten} über PSU1 mit PDU-A und über PSU2 mit
-          UPS-A. Verwenden Sie die Ausgänge mit der Nummer des Knotens. Drücken Sie dann den Netzschalter.
+          UPS-A. Verwenden Sie jeweils den Ausgang, dessen Nummer der Knotennummer entspricht. Drücken Sie
+          dann den Netzschalter.
         - Belassen Sie EVS1 auf NODE2.
   payroll:
     title: Knotenausfall überstehen ({hit:node-of-payroll|Besitzer von PAYROLL})
@@ -94,15 +99,15 @@ objectives:
     title: PAYROLL auf NODE1 betreiben
     hints:
       - >-
-        Der Ring ist nur geschlossen, wenn bei den bevorzugten Besitzern von PAYROLL auf NODE4 der Knoten
-        NODE1 folgt.
-      - Prüfen Sie den aktuellen und die bevorzugten Besitzer der Gruppe PAYROLL.
+        Der Ring ist nur geschlossen, wenn NODE1 in der Liste der bevorzugten Besitzer von PAYROLL direkt nach
+        NODE4 steht.
+      - Prüfen Sie den aktuellen Besitzer und die bevorzugten Besitzer der Gruppe PAYROLL.
       - Falls PAYROLL auf einem anderen Knoten läuft, verschieben Sie die Gruppe manuell auf NODE1.
 lessons:
   - >-
-    Tragen Sie die bevorzugten Besitzer in der Failoverreihenfolge ein, beginnend mit dem regulären Knoten der
-    Gruppe. Nach einem Ausfall wählt der Cluster den nächsten Knoten in der Liste, statt wieder oben zu
-    beginnen.
+    Tragen Sie die bevorzugten Besitzer in der gewünschten Failoverreihenfolge ein. Beginnen Sie mit dem
+    Knoten, auf dem die Gruppe normalerweise läuft. Nach einem Ausfall wählt der Cluster den nächsten Knoten
+    in der Liste, statt wieder oben zu beginnen.
   - >-
     Auch ein Knoten, der kein bevorzugter Besitzer ist, kann eine Gruppe übernehmen. Um einen Knoten
     auszuschließen, entfernen Sie ihn aus der Liste der möglichen Besitzer.
@@ -110,5 +115,6 @@ lessons:
     In einem Failoverring lässt sich die Kapazität für einen einzelnen Ausfall leicht planen. Fällt vor der
     Reparatur ein zweiter Knoten aus, muss ein Knoten unter Umständen drei Gruppen ausführen.
   - >-
-    Ohne bevorzugte Besitzer verteilt der Cluster die Gruppen eines ausgefallenen Knotens zufällig. Bewusst
-    eingesetzt ist auch das eine sinnvolle Failoverstrategie.
+    Ohne bevorzugte Besitzer verteilt der Cluster die Gruppen eines ausgefallenen Knotens zufällig. Auch die
+    zufällige Verteilung kann eine sinnvolle Failoverstrategie sein, sofern Sie sich bewusst dafür
+    entscheiden.

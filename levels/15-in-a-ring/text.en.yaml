@@ -4,15 +4,15 @@ summary: >-
 briefing:
   - >-
     Situation: It is 9:00 AM on Tuesday. All four nodes are active: NODE1 runs Exchange, NODE2 runs inventory,
-    NODE3 runs order processing, and NODE4 runs payroll. Because there is only one Exchange Virtual Server,
-    any node can take over any group. The cluster currently selects failover targets at random, which makes
-    capacity planning difficult.
+    NODE3 runs order processing, and NODE4 runs payroll. Any node can take over any group, because only one of
+    the groups is an Exchange Virtual Server. The cluster currently selects failover targets at random, which
+    makes capacity planning difficult.
   - >-
     Task: Configure the groups to fail over in a ring: from NODE1 to NODE2, from NODE2 to NODE3, from NODE3 to
     NODE4, and from NODE4 to NODE1.
   - >-
-    Constraints: Three nodes will fail today, hours apart. Each affected group must fail over to its
-    designated node automatically. Repair each failed node before the next one fails.
+    Constraints: When a node fails, its group must fail over to the designated node automatically. Three nodes
+    will fail today, several hours apart. Repair each failed node before the next one fails.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: EVS1 (300 users), value: "Node order: NODE1, NODE2, NODE3, NODE4" }
@@ -26,8 +26,8 @@ objectives:
     hints:
       - Check whether a failover order is configured for each group.
       - >-
-        A group's preferred owners list defines its failover order. Nodes that are not on the list rank below
-        those that are.
+        A group's preferred owners list defines its failover order. Unlisted nodes have a lower priority than
+        listed nodes.
       - - >-
           In Cluster Administrator, open each group's properties. On the “General” tab, select “Modify” and
           add the preferred owners in the order shown under “Names and addresses”.
@@ -38,8 +38,8 @@ objectives:
       - The cluster selects the node that follows the failed node in the group's preferred owners list.
       - Check the STOCK group's current owner and preferred owners.
       - - >-
-          If STOCK had no preferred owners, the cluster selected a node at random. Move the group to NODE3
-          manually.
+          If STOCK had no preferred owners at the time of the failure, it failed over to a random node. Move
+          the group to NODE3 manually.
         - Set the preferred owners for the other groups before the next failure.
   again-four:
     title: Repair the first failed node
@@ -60,16 +60,16 @@ objectives:
       - Note which node takes over EVS1 and how long the outage lasts.
       - - Select “Next event” to skip ahead to the failure.
         - >-
-          Wait for EVS1 to come online. It can run on any node, and its preferred owners list determines which
-          one is used.
+          Wait for EVS1 to come online. EVS1 can run on any node. Its preferred owners list determines which
+          node the cluster selects.
   mail-next:
     title: Make sure that EVS1 runs on NODE2
     hints:
       - EVS1 fails over to the node that follows NODE1 in its preferred owners list.
       - Check the EVS1 group's current owner and preferred owners.
       - >-
-        If EVS1 is on a different node, move it to NODE2. The move causes a second outage for 300 users, which
-        a correct preferred owners list would have prevented.
+        If EVS1 is on a different node, move it to NODE2. The move causes a second outage for 300 users. With
+        the correct preferred owners, the move would have been unnecessary.
   again-whole:
     title: Repair the second failed node
     hints:
@@ -103,4 +103,4 @@ lessons:
     first is repaired, one node might have to host three groups.
   - >-
     Without preferred owners, the cluster distributes a failed node's groups at random. Random failover is a
-    valid design if you choose it deliberately.
+    valid strategy, but it should be a deliberate design decision.

@@ -1,18 +1,19 @@
 title: Failoverpaare konfigurieren
 summary: >-
-  In einem Cluster mit vier Knoten hat jedes Knotenpaar ein eigenes Speichersystem. Beschränken Sie jeden
+  Ein Cluster besteht aus zwei Knotenpaaren mit je einem eigenen Speichersystem. Beschränken Sie jeden
   virtuellen Server auf die Knoten, die auf seine Datenträger zugreifen können.
 briefing:
   - >-
-    Situation: Es ist Donnerstag, 9:00 Uhr. Zwei Cluster wurden zu einem Hauptknotensatz mit vier Knoten
-    zusammengelegt, der keinen gemeinsamen Quorumdatenträger benötigt. NODE1 und NODE2 erreichen nur ARRAY1,
-    NODE3 und NODE4 nur ARRAY2. Dennoch darf jeder Knoten jeden Datenträger besitzen. Beim Failover kann eine
-    Gruppe daher auf einen Knoten wechseln, der keinen Zugriff auf ihre Daten hat. Die obere Leiste meldet
-    dieses Risiko als fehlenden Speicherpfad.
+    Situation: Es ist Donnerstag, 9:00 Uhr. Zwei Cluster wurden zu einem Cluster mit vier Knoten
+    zusammengelegt. Dieser verwendet einen Hauptknotensatz anstelle eines gemeinsamen Quorumdatenträgers.
+    NODE1 und NODE2 können nur auf ARRAY1 zugreifen, NODE3 und NODE4 nur auf ARRAY2. Dennoch sind bei jedem
+    Datenträger alle Knoten als mögliche Besitzer eingetragen. Beim Failover kann eine Gruppe daher auf einen
+    Knoten wechseln, der keinen Zugriff auf ihre Daten hat. In der oberen Leiste wird dieses Risiko als
+    fehlender Speicherpfad angezeigt.
   - "Aufgabe: Beschränken Sie jede Gruppe auf das Knotenpaar, das auf ihre Datenträger zugreifen kann."
   - >-
-    Vorgaben: Zunächst fällt in jedem Paar ein Knoten aus, danach der andere Knoten des ersten Paars. Stellen
-    Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her.
+    Vorgaben: Stellen Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her. Zuerst fällt ein Knoten
+    des ersten Paars aus, dann einer des zweiten Paars. Zuletzt fällt der andere Knoten des ersten Paars aus.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Hauptknotensatz, Knoten NODE1 bis NODE4" }
   - { label: Erstes Paar, value: "NODE1 und NODE2: EVS1 (300 Benutzer, Disk S), MSDTC (Disk T)" }
@@ -24,8 +25,8 @@ objectives:
     title: Gruppen auf ihr Failoverpaar beschränken
     hints:
       - >-
-        Die Verkabelung ist korrekt, dennoch meldet die obere Leiste einen fehlenden Speicherpfad. Welche
-        Knoten dürfen einen Datenträger besitzen, auf den sie nicht zugreifen können?
+        Obwohl die Verkabelung korrekt ist, wird in der oberen Leiste ein fehlender Speicherpfad gemeldet.
+        Welche Knoten sind mögliche Besitzer eines Datenträgers, auf den sie nicht zugreifen können?
       - >-
         Die Liste „Bevorzugte Besitzer“ legt nur die Failoverreihenfolge fest. Mit welcher Liste können Sie
         einen Knoten ausschließen?
@@ -43,8 +44,9 @@ objectives:
       - Beobachten Sie EVS1 in der Clusterverwaltung. Auf NODE3 und NODE4 sollte kein Startversuch erfolgen.
       - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - >-
-          Falls EVS1 auf einem Knoten ohne Zugriff auf Disk S fehlgeschlagen ist, korrigieren Sie die
-          möglichen Besitzer. Verschieben Sie die Gruppe dann auf NODE2 und schalten Sie sie online.
+          Falls der Start von EVS1 auf einem Knoten ohne Zugriff auf Disk S fehlgeschlagen ist, korrigieren
+          Sie die Liste der möglichen Besitzer. Verschieben Sie die Gruppe dann auf NODE2 und schalten Sie sie
+          online.
   pair-again:
     title: Redundanz im ersten Paar wiederherstellen
     hints:
@@ -82,11 +84,12 @@ objectives:
         beiden wieder an die Stromversorgung an und schalten Sie ihn ein.
 lessons:
   - >-
-    Mögliche Besitzer legen fest, wo eine Gruppe laufen darf. Bevorzugte Besitzer bestimmen nur die
-    Reihenfolge. Definieren Sie Failoverpaare daher über die möglichen Besitzer.
+    Die Liste der möglichen Besitzer legt fest, auf welchen Knoten eine Gruppe laufen darf. Die Liste der
+    bevorzugten Besitzer bestimmt lediglich die Failoverreihenfolge. Definieren Sie Failoverpaare daher über
+    die möglichen Besitzer.
   - >-
-    Eine Gruppe läuft nur auf Knoten, die mögliche Besitzer aller ihrer Ressourcen sind. Die Einschränkung für
-    einen Datenträger gilt daher für die gesamte Gruppe.
+    Ein Knoten kann eine Gruppe nur übernehmen, wenn er bei allen Ressourcen der Gruppe als möglicher Besitzer
+    eingetragen ist. Die Einschränkung für einen Datenträger gilt daher für die gesamte Gruppe.
   - >-
     Mit Failoverpaaren sind Zielknoten und Kapazitätsbedarf planbar. Fallen jedoch beide Knoten eines Paars
-    aus, können selbst freie Knoten eines anderen Paars nicht übernehmen.
+    aus, können die übrigen Knoten deren Gruppen selbst bei freier Kapazität nicht übernehmen.

@@ -1,17 +1,18 @@
 title: Configure failover pairs
 summary: >-
-  Each pair of nodes in a four-node cluster has its own storage array. Restrict each virtual server to the
-  nodes that can access its disks.
+  A four-node cluster is divided into two pairs, each with its own storage array. Restrict each virtual server
+  to the nodes that can access its disks.
 briefing:
   - >-
-    Situation: It is 9:00 AM on Thursday. Two clusters were merged into a four-node majority node set, which
-    does not need a shared quorum disk. NODE1 and NODE2 can access only ARRAY1, and NODE3 and NODE4 can access
-    only ARRAY2. However, any node is allowed to own any disk, so a group can fail over to a node that cannot
-    reach its data. The top bar reports this risk as a missing storage path.
+    Situation: It is 9:00 AM on Thursday. Two clusters were merged into one four-node cluster. The new cluster
+    uses a majority node set instead of a shared quorum disk. NODE1 and NODE2 can access only ARRAY1, and
+    NODE3 and NODE4 can access only ARRAY2. However, every node is a possible owner of every disk. As a
+    result, a group can fail over to a node that cannot access the group's data. The top bar reports this risk
+    as a missing storage path.
   - "Task: Restrict each group to the pair of nodes that can access its disks."
   - >-
-    Constraints: One node in each pair will fail, followed by the other node in the first pair. Restore
-    redundancy before each new failure.
+    Constraints: Restore redundancy after each failure, before the next one occurs. One node in the first pair
+    will fail, followed by one in the second pair. Finally, the other node in the first pair will fail.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, majority node set, nodes NODE1 to NODE4" }
   - { label: First pair, value: "NODE1 and NODE2: EVS1 (300 users, Disk S), MSDTC (Disk T)" }
@@ -64,8 +65,8 @@ objectives:
       - One server still has power but has stopped responding to the other nodes.
       - When Windows stops responding, you cannot shut it down normally.
       - - >-
-          Hold the power button on the unresponsive node until the server turns off. Wait a few seconds, and
-          then press the button again.
+          On the unresponsive node, press and hold the power button until the server turns off. Wait a few
+          seconds, and then press the button again.
         - Wait for Windows to start. The node rejoins the cluster automatically.
   partner:
     title: Survive another failure in the first pair
@@ -77,11 +78,11 @@ objectives:
         on.
 lessons:
   - >-
-    Possible owners restrict where a group can run, whereas preferred owners set only the failover order. Use
-    possible owners to define failover pairs.
+    The possible owners list restricts where a group can run, whereas the preferred owners list sets only the
+    failover order. Use possible owners to define failover pairs.
   - >-
-    A group can run only on nodes that are possible owners of all its resources. Restricting one disk
-    therefore restricts the entire group.
+    A group can run only on nodes that are possible owners of all its resources. Restricting the possible
+    owners of one disk therefore affects the entire group.
   - >-
-    Failover pairs make failover targets and capacity requirements predictable. However, if both nodes in a
-    pair fail, the other nodes cannot take over, even if they are idle.
+    With failover pairs, you can predict where each group will run and how much capacity each node needs.
+    However, if both nodes in a pair fail, the other nodes cannot take over, even if they are idle.

@@ -4,16 +4,16 @@ summary: >-
   Reservekapazität, bevor ein Knoten ausfällt.
 briefing:
   - >-
-    Situation: Es ist Freitag, 8:00 Uhr. Die Geschäftsleitung hat sich für Aktiv/Aktiv entschieden, um beide
-    Server auszulasten. EVS1 läuft mit drei Speichergruppen auf NODE1, EVS2 mit zwei auf NODE2. Ein Knoten
-    kann jedoch nur vier Speichergruppen bereitstellen. Nach einem Failover hätten rund 100 Benutzer keinen
-    Postfachzugriff, obwohl beide virtuellen Server online wären.
+    Situation: Es ist Freitag, 8:00 Uhr. Die Geschäftsleitung hat sich für eine Aktiv/Aktiv-Konfiguration
+    entschieden, um beide Server auszulasten. EVS1 läuft mit drei Speichergruppen auf NODE1, EVS2 mit zwei auf
+    NODE2. Ein Knoten kann jedoch nur vier Speichergruppen bereitstellen. Nach einem Failover hätten rund 100
+    Benutzer keinen Postfachzugriff, obwohl beide virtuellen Server online wären.
   - >-
-    Aufgabe: Schaffen Sie genügend Kapazität für das Failover jedes virtuellen Servers. NODE3 ist eingebaut,
-    verkabelt und konfiguriert. Exchange ist dort noch nicht installiert.
+    Aufgabe: Schaffen Sie genügend Kapazität, damit für jeden der beiden virtuellen Server ein Failover
+    möglich ist. NODE3 ist eingebaut, verkabelt und konfiguriert. Exchange ist dort noch nicht installiert.
   - >-
-    Vorgaben: Am Vormittag fällt NODE1 aus, gegen Mittag der Knoten, auf dem EVS2 läuft. Vor jedem Ausfall
-    muss ein passiver Knoten bereitstehen.
+    Vorgaben: Vor jedem Ausfall muss ein passiver Knoten bereitstehen. Am Vormittag fällt NODE1 aus. Gegen
+    Mittag folgt der Knoten, auf dem EVS2 läuft.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2; Dienstkontokennwort Heart-8eat" }
   - { label: EVS1, value: "300 Benutzer, drei Speichergruppen, auf NODE1" }
@@ -27,8 +27,8 @@ objectives:
     title: Kapazität für ein Failover schaffen
     hints:
       - >-
-        Die obere Leiste meldet ein Risiko, obwohl beide Knoten laufen. Könnte ein Knoten allein alle
-        Speichergruppen bereitstellen?
+        In der oberen Leiste wird „Gefährdet“ angezeigt, obwohl beide Knoten laufen. Könnte ein Knoten allein
+        alle Speichergruppen bereitstellen?
       - >-
         Die beiden virtuellen Server haben zusammen fünf Speichergruppen und überschreiten damit die Grenze
         für einen Knoten. Ein dritter, passiver Knoten mit Exchange kann jeweils einen der virtuellen Server
@@ -36,7 +36,7 @@ objectives:
       - - >-
           Wählen Sie in der Clusterverwaltung „Datei“ > „Verbindung öffnen“ > „Dem Cluster Knoten hinzufügen“
           und geben Sie NODE3 an.
-        - Führen Sie nach dem Beitritt Exchange-Setup auf NODE3 aus.
+        - Sobald NODE3 dem Cluster beigetreten ist, führen Sie dort Exchange-Setup aus.
         - >-
           Führen Sie auf einem beliebigen Knoten in der Eingabeaufforderung diesen Befehl aus: cluster group
           EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
@@ -59,7 +59,9 @@ objectives:
   idle-again:
     title: Redundanz wiederherstellen
     hints:
-      - Auf beiden verbleibenden Knoten läuft ein virtueller Server. Der Cluster hat damit keine Reserve mehr.
+      - >-
+        Auf den beiden verbleibenden Knoten läuft jeweils ein virtueller Server. Der Cluster hat damit keine
+        Reserve mehr.
       - >-
         An NODE1 sind beide Stromkabel abgezogen. Sobald NODE1 wieder läuft, kann er als passiver Knoten
         dienen.
@@ -71,7 +73,7 @@ objectives:
     title: Knotenausfall überstehen (Besitzer von EVS2)
     hints:
       - Inzwischen ist ein anderer Knoten passiv. Am Ablauf des Failovers ändert das nichts.
-      - Prüfen Sie, ob der passive Knoten EVS2 übernimmt.
+      - Prüfen Sie, ob EVS2 vom passiven Knoten übernommen wird.
       - - Falls kein passiver Knoten bereitsteht, reparieren Sie NODE1.
         - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
 lessons:

@@ -5,15 +5,15 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Friday. Management chose an active/active design to avoid idle hardware. EVS1
-    runs on NODE1 with three storage groups, and EVS2 runs on NODE2 with two. Because a node can mount only
-    four storage groups, a failover would leave about 100 users without mailbox access, even with both virtual
-    servers online.
+    runs on NODE1 with three storage groups, and EVS2 runs on NODE2 with two. A node can mount only four
+    storage groups. After a failover, about 100 users would have no mailbox access, even though both virtual
+    servers would be online.
   - >-
     Task: Provide enough capacity for either virtual server to fail over. NODE3 is racked, cabled, and
     configured, but it does not have Exchange installed.
   - >-
-    Constraints: NODE1 will fail this morning, and the node that hosts EVS2 will fail around lunchtime. A
-    passive node must be available before each failure.
+    Constraints: A passive node must be available before each failure. NODE1 will fail this morning, and the
+    node that hosts EVS2 will fail around lunchtime.
 plan:
   - label: Cluster
     value: MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2; service account password Heart-8eat
@@ -36,7 +36,7 @@ objectives:
       - - In Cluster Administrator, select “File” > “Open Connection” > “Add nodes to cluster” and add NODE3.
         - After NODE3 joins the cluster, run Exchange Setup on it.
         - >-
-          On any node, run this command at a command prompt: cluster group EVS1 /prop
+          At a command prompt on any node, run the following command: cluster group EVS1 /prop
           AntiAffinityClassNames="Microsoft Exchange Virtual Server"
         - Repeat the command for EVS2 so that the cluster keeps the two groups on separate nodes.
   first:
@@ -51,7 +51,7 @@ objectives:
   idle-again:
     title: Restore redundancy
     hints:
-      - Both remaining nodes host a virtual server, so the cluster has no spare capacity.
+      - Each remaining node hosts a virtual server, so the cluster has no spare capacity.
       - >-
         Both power cables on NODE1 are unplugged. After you restore power, NODE1 can serve as the passive
         node.

@@ -5,8 +5,8 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Dienstag, 8:00 Uhr. Der Cluster MAILCLUS ist vollständig redundant verkabelt, die Knoten
-    wurden jedoch noch nie gesichert. Der Systemdatenträger des Knotens, auf dem EVS1 läuft, macht
-    Klickgeräusche und wird heute Vormittag ausfallen.
+    wurden jedoch noch nie gesichert. Der Systemdatenträger des aktiven Knotens macht Klickgeräusche. Er wird
+    heute Vormittag ausfallen.
   - >-
     Aufgabe: Erstellen Sie vor dem Ausfall für jeden Knoten einen Sicherungssatz für die automatische
     Systemwiederherstellung (ASR). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie
@@ -30,9 +30,9 @@ objectives:
         Ein ASR-Sicherungssatz besteht aus zwei Teilen. Nach der Sicherung werden Sie aufgefordert, den
         zweiten Teil zu erstellen.
       - >-
-        Öffnen Sie auf jedem Knoten das Sicherungsprogramm, wählen Sie „Erweiterter Modus“ und starten Sie den
-        Assistenten für die automatische Systemwiederherstellung. Beide Sicherungen können gleichzeitig
-        laufen. Speichern Sie die Sicherungen nicht auf Laufwerk C.
+        Öffnen Sie auf jedem Knoten das Sicherungsprogramm und wählen Sie „Erweiterter Modus“. Starten Sie
+        dann den Assistenten für die automatische Systemwiederherstellung. Beide Sicherungen können
+        gleichzeitig laufen. Speichern Sie die Sicherungen nicht auf Laufwerk C.
       - - >-
           Wählen Sie auf jedem Knoten „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ >
           „Sicherung“.
@@ -57,8 +57,8 @@ objectives:
       - Überlegen Sie vorab, was mit EVS1 geschieht, wenn der bevorzugte Besitzer dem Cluster wieder beitritt.
       - >-
         Wählen Sie auf dem verbleibenden Knoten für EVS1 „Failback nicht zulassen“. Schalten Sie den
-        ausgefallenen Server aus und ersetzen Sie den Systemdatenträger. Schalten Sie den Server wieder ein,
-        öffnen Sie seinen Bildschirm und starten Sie Setup von der CD.
+        ausgefallenen Server aus und ersetzen Sie den Systemdatenträger. Schalten Sie den Server wieder ein.
+        Wechseln Sie zum Serverbildschirm und starten Sie Setup von der CD.
       - - >-
           Wählen Sie in den Eigenschaften von EVS1 auf der Registerkarte „Failback“ die Option „Failback nicht
           zulassen“.
@@ -67,8 +67,8 @@ objectives:
           Server} auszuschalten. Wählen Sie „Systemdatenträger ersetzen“ und schalten Sie den Server wieder
           ein.
         - >-
-          Öffnen Sie den Serverbildschirm, starten Sie von der CD und drücken Sie F2. Wählen Sie zuerst die
-          Diskette und dann das Band aus. Bestätigen Sie jeweils mit der Eingabetaste.
+          Wechseln Sie zum Serverbildschirm. Starten Sie den Server von der CD und drücken Sie F2. Wählen Sie
+          zuerst die Diskette und dann das Band aus. Bestätigen Sie jeweils mit der Eingabetaste.
         - >-
           Die Wiederherstellung dauert etwa 45 Minuten. Danach startet der Server neu und tritt dem Cluster
           automatisch bei.
@@ -88,12 +88,12 @@ lessons:
     Ein ASR-Sicherungssatz besteht aus dem Sicherungsmedium und der zugehörigen Diskette. Für die
     Wiederherstellung benötigen Sie beides.
   - >-
-    Speichern Sie eine Sicherung nie auf dem gesicherten Datenträger. Bei dessen Ausfall geht sonst auch die
-    Sicherung verloren.
+    Speichern Sie eine Sicherung nie auf demselben Datenträger wie die Originaldaten. Andernfalls geht bei
+    einem Ausfall des Datenträgers auch die Sicherung verloren.
   - >-
     ASR stellt Windows, die installierten Anwendungen und die Clustermitgliedschaft wieder her. Die aktuelle
     Clusterkonfiguration erhält der Knoten beim Beitritt. Exchange-Datenbanken müssen separat gesichert
     werden.
   - >-
     Deaktivieren Sie das Failback für die Dauer der Wiederherstellung. Andernfalls verschiebt der Cluster die
-    Gruppe auf den wiederhergestellten Knoten, bevor Sie ihn prüfen konnten.
+    Gruppe auf den wiederhergestellten Knoten, bevor Sie diesen prüfen können.

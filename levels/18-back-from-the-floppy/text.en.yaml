@@ -5,8 +5,8 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Tuesday. The MAILCLUS cluster has fully redundant cabling, but neither node
-    has ever been backed up. The system disk in the node that hosts EVS1 is making clicking noises and will
-    fail this morning.
+    has ever been backed up. The system disk in the active node is making clicking noises. It will fail this
+    morning.
   - >-
     Task: Before the disk fails, create an Automated System Recovery (ASR) backup set for each node. Each set
     consists of a tape and a matching floppy disk. After EVS1 fails over, replace the failed disk and restore
@@ -29,8 +29,8 @@ objectives:
         An ASR backup set has two parts. After the backup finishes, you are prompted to create the second
         part.
       - >-
-        On each node, open Backup, select “Advanced Mode”, and start the Automated System Recovery Wizard. You
-        can run both backups at the same time. Do not save the backups on drive C.
+        On each node, open Backup and select “Advanced Mode”. Then start the Automated System Recovery Wizard.
+        You can run both backups at the same time. Do not save the backups on drive C.
       - - On each node, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”.
         - >-
           Select “Advanced Mode” > “Automated System Recovery Wizard”. Select “Tape” as the destination and
@@ -41,7 +41,7 @@ objectives:
     title: Survive a system disk failure
     hints:
       - Wait for the disk to fail. The cluster handles the failover automatically.
-      - Open Cluster Administrator on the surviving node and watch EVS1 fail over.
+      - In Cluster Administrator on the surviving node, watch EVS1 fail over.
       - If both nodes and EVS1 were online before the failure, no action is required.
   redundancy:
     title: Restore {hit:disk-dead|the failed node} from backup
@@ -49,13 +49,13 @@ objectives:
       - Before you begin, consider what will happen to EVS1 when its preferred owner rejoins the cluster.
       - >-
         On the surviving node, select “Prevent failback” for EVS1. Turn off the failed server and replace its
-        system disk. Then turn it on, open its screen, and start Setup from the CD.
-      - - In the EVS1 properties, select “Prevent failback” on the “Failback” tab.
+        system disk. Turn the server back on. On the server screen, start Setup from the CD.
+      - - On the “Failback” tab of the EVS1 properties, select “Prevent failback”.
         - >-
-          In the wiring list, hold the power button to turn off {hit:disk-dead|the failed server}. Select
-          “Replace system disk”, and then turn the server back on.
+          In the wiring list, press and hold the power button to turn off {hit:disk-dead|the failed server}.
+          Select “Replace system disk”, and then turn the server back on.
         - >-
-          On the server's screen, boot from the CD and press F2. Select the floppy disk and press Enter. Then
+          On the server screen, boot from the CD and press F2. Select the floppy disk and press Enter. Then
           select the tape and press Enter.
         - >-
           Wait about 45 minutes for the restore to finish. The server restarts and rejoins the cluster
@@ -76,5 +76,5 @@ lessons:
     ASR restores Windows, installed applications, and cluster membership. The node receives the current
     cluster configuration when it rejoins. Exchange databases require a separate backup.
   - >-
-    Prevent failback while you restore a node, and re-enable it afterward. Otherwise, the cluster moves users
-    to the restored node before you can verify that it is healthy.
+    Prevent failback while you restore a node, and re-enable it afterward. Otherwise, the cluster moves the
+    group to the restored node before you can verify that the node is healthy.

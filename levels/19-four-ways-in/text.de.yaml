@@ -1,21 +1,21 @@
 title: Clientprotokolle konfigurieren
 summary: >-
   Outlook funktioniert, POP3 und der Empfang externer E-Mails dagegen nicht. Sorgen Sie dafür, dass alle
-  Protokolle verfügbar sind, auch nach einem Failover.
+  Protokolle vor und nach einem Failover verfügbar sind.
 briefing:
   - >-
     Situation: Es ist Dienstag, 8:00 Uhr. EVS1 wurde gestern Abend in Betrieb genommen. Outlook
     funktioniert, aber 30 Außendienstmitarbeiter können ihre E-Mails nicht über POP3 abrufen. Außerdem sind
     seit gestern keine externen E-Mails eingegangen.
   - >-
-    Aufgabe: Stellen Sie alle Protokolle zur Verfügung. Da einer der Server schon einmal nicht mehr reagiert
-    hat, müssen die Protokolle auch nach einem Failover funktionieren. Das gilt ebenso für Outlook Web
-    Access, dessen 60 Benutzer seit gestern SSL verwenden müssen. Der Bereich Clientzugriff zeigt für jeden
-    Clienttyp, wie viele Benutzer auf ihr Postfach zugreifen können.
+    Aufgabe: Stellen Sie alle Protokolle zur Verfügung. Da einer der Server unzuverlässig ist, müssen die
+    Protokolle auch nach einem Failover funktionieren. Das gilt ebenso für Outlook Web Access mit seinen 60
+    Benutzern. Für diesen Zugang ist seit gestern SSL erforderlich. Der Bereich „Clientzugriff“ zeigt für
+    jeden Clienttyp, wie viele Benutzer auf ihr Postfach zugreifen können.
   - >-
-    Vorgaben: Solange externe E-Mails nicht zugestellt werden, fällt für alle Benutzer eine geringe
-    Ausfallzeit an. Bei Benutzern im Cachemodus wird ein Ausfall schwächer gewichtet, weil sie die lokale
-    Kopie ihres Postfachs weiterhin lesen können.
+    Vorgaben: Vermeiden Sie lange Verzögerungen bei der Zustellung. Solange keine externen E-Mails eingehen,
+    wird für jeden Benutzer eine geringe Ausfallzeit angerechnet. Bei Benutzern im Cachemodus wird ein Ausfall
+    schwächer gewichtet, weil sie die lokale Kopie ihres Postfachs weiterhin lesen können.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S, auf NODE1" }
@@ -28,8 +28,9 @@ objectives:
         Prüfen Sie die Ressourcen der Gruppe EVS1. Welche Ressource ist offline, und für welches Protokoll
         fehlt eine Ressource?
       - >-
-        Die SMTP-Ressource müssen Sie nur online schalten. Für POP3 müssen Sie die Ressource manuell
-        erstellen und den Dienst aktivieren, der standardmäßig auf allen Knoten deaktiviert ist.
+        Für SMTP genügt es, die vorhandene Ressource online zu schalten. Die POP3-Ressource müssen Sie manuell
+        erstellen. Aktivieren Sie außerdem auf allen Knoten den POP3-Dienst, da er standardmäßig deaktiviert
+        ist.
       - - Schalten Sie in der Clusterverwaltung die Ressource SMTP Virtual Server Instance - (EVS1) online.
         - >-
           Öffnen Sie auf beiden Knoten die Konsole „Dienste“, und legen Sie für Microsoft Exchange POP3 den
@@ -43,8 +44,8 @@ objectives:
       - >-
         Wenn der aktive Knoten nicht mehr reagiert, führt der Cluster automatisch ein Failover von EVS1 aus.
       - >-
-        Prüfen Sie in der Zwischenzeit, ob der passive Knoten die erforderlichen Dienste starten kann und
-        für SSL eingerichtet ist.
+        Prüfen Sie in der Zwischenzeit, ob auf dem passiven Knoten die erforderlichen Dienste aktiviert sind
+        und SSL eingerichtet ist.
       - - Lassen Sie die Simulation mit 60-facher Geschwindigkeit laufen, bis der Pager einen Alarm meldet.
         - Warten Sie, bis die Gruppe auf dem anderen Knoten online ist.
   again:
@@ -68,7 +69,7 @@ objectives:
           „Zugriff“ auf die Schaltfläche für das Zertifikat dieses Knotens.
 lessons:
   - >-
-    Exchange Server 2003 erstellt nur für SMTP und HTTP Protokollressourcen. Ressourcen für POP3 und IMAP4
+    Exchange Server 2003 erstellt Protokollressourcen nur für SMTP und HTTP. Ressourcen für POP3 und IMAP4
     müssen Sie bei Bedarf manuell hinzufügen.
   - >-
     Wenn Sie einen standardmäßig deaktivierten Exchange-Dienst benötigen, müssen Sie ihn auf jedem Knoten

@@ -4,17 +4,18 @@ summary: >-
   failover.
 briefing:
   - >-
-    Situation: It is 8:00 AM on Tuesday, and EVS1 went into production last night. Outlook works, but 30
-    field employees cannot retrieve their email over POP3. In addition, no external email has arrived since
+    Situation: It is 8:00 AM on Tuesday. EVS1 went into production last night. Outlook works, but 30 field
+    employees cannot retrieve their email over POP3. In addition, no external email has arrived since
     yesterday.
   - >-
-    Task: Make all protocols available. One of the servers has stopped responding in the past, so every
-    protocol must also work after a failover. This includes Outlook Web Access, which has 60 users and has
-    required SSL since yesterday. The Client access panel shows how many users of each client type can
+    Task: Make all protocols available. Because one of the servers is unreliable, every protocol must also
+    work after a failover. This requirement includes Outlook Web Access, which has 60 users. Since yesterday,
+    Outlook Web Access has required SSL. The Client access panel shows how many users of each client type can
     access their mailboxes.
   - >-
-    Constraints: Delayed inbound email counts as a small amount of downtime for every user. An outage counts
-    as partial downtime for users in cached mode, because they can still read a local copy of their mailbox.
+    Constraints: Keep delivery delays short. While inbound email is delayed, a small amount of downtime is
+    counted for every user. Downtime is counted at a reduced rate for users in cached mode, because they can
+    still read a local copy of their mailbox.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, on NODE1" }
@@ -27,8 +28,8 @@ objectives:
         Review the resources in the EVS1 group. Which resource is offline, and which protocol has no
         resource?
       - >-
-        The SMTP resource only needs to be brought online. For POP3, you must create the resource manually
-        and enable the service, which is disabled by default on every node.
+        For SMTP, bring the existing resource online. For POP3, you must create the resource manually. You
+        must also enable the POP3 service on every node, because it is disabled by default.
       - - In Cluster Administrator, bring SMTP Virtual Server Instance - (EVS1) online.
         - On both nodes, open Services and set the startup type of Microsoft Exchange POP3 to “Manual”.
         - >-
@@ -39,13 +40,16 @@ objectives:
     hints:
       - When the active node stops responding, EVS1 fails over automatically.
       - >-
-        While you wait, check that the passive node can start the required services and is set up for SSL.
+        While you wait, verify that SSL is configured and the required services are enabled on the passive
+        node.
       - - Run the simulation at 60× speed until you receive a pager alert.
         - Wait for the group to come online on the other node.
   again:
     title: Keep all protocols available after failover
     hints:
-      - Service settings and certificates are stored on each node. They do not fail over with the group.
+      - >-
+        Service settings and certificates are stored locally on each node. They do not fail over with the
+        group.
       - >-
         On the node that now hosts EVS1, check the startup type of the Microsoft Exchange POP3 service.
         Then, in Exchange System Manager, open the properties of the HTTP virtual server. The “Access” tab
@@ -62,8 +66,8 @@ lessons:
     Exchange Server 2003 creates protocol resources only for SMTP and HTTP. If you need POP3 or IMAP4, you
     must add the resource manually.
   - >-
-    If you need a service that Exchange Setup leaves disabled, enable it on every node. Move the group to
-    each node to test the configuration.
+    If you need a service that Exchange Setup leaves disabled, enable it on every node. To test the
+    configuration, move the group to each node in turn.
   - >-
     A certificate applies only to the website on the node where it is installed. If a virtual server
     requires SSL, install a certificate on every node.

@@ -11,9 +11,9 @@ briefing:
     Aufgabe: Erstellen Sie einen Netzwerklastenausgleich-Cluster (NLB-Cluster) mit den Hosts WEB1 und WEB2.
     NLB verteilt die Verbindungen auf die Hosts und erkennt den Ausfall eines Hosts innerhalb von Sekunden.
   - >-
-    Vorgaben: WEB1 und WEB2 sind Front-End-Server, die Anforderungen an EVS1 weiterleiten und selbst keine
-    Postfächer enthalten. Ein Servercluster eignet sich für diese Rolle nicht. Verlassen Sie sich nicht
-    allein auf den älteren Server WEB1, denn er hat schon einmal nicht mehr reagiert.
+    Vorgaben: Verwenden Sie für WEB1 und WEB2 keinen Servercluster. Als Front-End-Server leiten beide die
+    Anforderungen an EVS1 weiter und enthalten selbst keine Postfächer. Verlassen Sie sich nicht allein auf
+    WEB1. Auf diesem älteren Server kam es bereits zu einem Systemstillstand.
 plan:
   - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Maske 255.255.0.0, Unicast" }
   - { label: WEB1, value: "NIC1, 10.1.0.51, Priorität 1" }
@@ -27,27 +27,27 @@ objectives:
       - >-
         Für NLB benötigt jeder Host eine statische IP-Adresse. Auf einem der beiden Server fehlt sie noch.
       - >-
-        Erstellen Sie den Cluster im Netzwerklastenausgleich-Manager. Im Assistenten geben Sie zuerst die
-        Cluster-IP-Adresse und zuletzt den ersten Host an. Den zweiten Host nehmen Sie mit „Host hinzufügen“
+        Erstellen Sie den Cluster im Netzwerklastenausgleich-Manager. Im Assistenten geben Sie zunächst die
+        Cluster-IP-Adresse und später den ersten Host an. Den zweiten Host nehmen Sie mit „Host hinzufügen“
         auf.
       - - Öffnen Sie auf WEB2 die Netzwerkverbindungen, und weisen Sie NIC1 die statische IP-Adresse zu.
         - >-
-          Öffnen Sie auf WEB1 den Netzwerklastenausgleich-Manager, und wählen Sie „Cluster“ > „Neu“. Geben
-          Sie die Cluster-IP-Adresse und den vollständigen Internetnamen ein.
+          Öffnen Sie auf WEB1 den Netzwerklastenausgleich-Manager, und wählen Sie „Cluster“ > „Neu“. Geben Sie
+          die IP-Adresse und den vollqualifizierten Domänennamen des Clusters ein.
         - >-
-          Geben Sie auf der Seite „Verbinden“ WEB1 ein, und wählen Sie dessen Netzwerkverbindung aus. Legen
-          Sie dann die Priorität 1 fest, und klicken Sie auf „Fertig stellen“.
+          Geben Sie auf der Seite „Verbinden“ den Host WEB1 ein, und wählen Sie dessen Netzwerkverbindung aus.
+          Legen Sie dann die Priorität 1 fest, und klicken Sie auf „Fertig stellen“.
         - Wählen Sie „Cluster“ > „Host hinzufügen“, und fügen Sie WEB2 mit der Priorität 2 hinzu.
   survive:
     title: Ausfall eines Front-End-Servers überstehen
     hints:
       - NLB-Hosts tauschen jede Sekunde Taktsignale aus.
       - >-
-        Wenn fünf Taktsignale eines Hosts ausbleiben, beginnt die Konvergenz, und die übrigen Hosts
+        Wenn fünf Taktsignale eines Hosts ausbleiben, leiten die übrigen Hosts die Konvergenz ein und
         übernehmen seine Last.
       - >-
         Lassen Sie die Simulation mit 60-facher Geschwindigkeit laufen, bis der Pager einen Alarm meldet.
-        Beobachten Sie dann den Bereich Clientzugriff.
+        Beobachten Sie dann den Bereich „Clientzugriff“.
   again:
     title: Outlook Web Access über den zweiten Host verfügbar halten
     hints:
@@ -64,6 +64,6 @@ lessons:
     Alle Hosts benötigen dieselben Portregeln und jeweils eine eindeutige Priorität. Der
     Netzwerklastenausgleich-Manager stellt beides sicher.
   - >-
-    Der Ausfall eines Hosts verursacht eine Unterbrechung von etwa zehn Sekunden und betrifft nur dessen
-    Benutzer. Wenn auf einem laufenden Host lediglich der Webdienst nicht mehr reagiert, erkennt NLB das
-    nicht.
+    Wenn ein Host ausfällt, ist der Zugriff für etwa zehn Sekunden unterbrochen. Betroffen sind nur die
+    Benutzer, die mit diesem Host verbunden waren. NLB erkennt nicht, wenn auf einem laufenden Host lediglich
+    der Webdienst ausfällt.

@@ -1,6 +1,6 @@
 title: Load-balance Outlook Web Access
 summary: >-
-  Put two front-end servers behind one IP address so that Outlook Web Access stays available if either
+  Configure two front-end servers to share one IP address so that Outlook Web Access stays available if either
   server fails.
 briefing:
   - >-
@@ -11,9 +11,9 @@ briefing:
     Task: Create a Network Load Balancing (NLB) cluster with WEB1 and WEB2 as its hosts. NLB distributes
     connections between the hosts and detects a host failure within seconds.
   - >-
-    Constraints: WEB1 and WEB2 are front-end servers, which forward requests to EVS1 and store no mailboxes.
-    A server cluster is not suitable for this role. Do not rely on WEB1 alone, because it is the older
-    server and has stopped responding in the past.
+    Constraints: Do not use a server cluster for WEB1 and WEB2. As front-end servers, they forward requests to
+    EVS1 and store no mailboxes. Do not rely on WEB1 alone. This older server has stopped responding in the
+    past.
 plan:
   - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, mask 255.255.0.0, unicast" }
   - { label: WEB1, value: "NIC1, 10.1.0.51, priority 1" }
@@ -26,12 +26,12 @@ objectives:
     hints:
       - NLB requires a static IP address on each host. One of the two servers does not have one yet.
       - >-
-        Create the cluster in Network Load Balancing Manager. The wizard prompts you for the cluster IP
+        In Network Load Balancing Manager, create the cluster. The wizard prompts you for the cluster IP
         address and then for the first host. Use “Add Host” to add the second host.
       - - On WEB2, open Network Connections and assign the static IP address to NIC1.
         - >-
-          On WEB1, open Network Load Balancing Manager and select “Cluster” > “New”. Enter the cluster IP
-          address and the full Internet name.
+          On WEB1, open Network Load Balancing Manager and select “Cluster” > “New”. Enter the cluster's IP
+          address and fully qualified domain name.
         - >-
           On the “Connect” page, enter WEB1 and select its network connection. Then set the priority to 1
           and click “Finish”.
@@ -59,5 +59,5 @@ lessons:
     Every host must have the same port rules and a unique priority. Network Load Balancing Manager enforces
     both requirements.
   - >-
-    A host failure interrupts service for about 10 seconds and affects only the users on that host. NLB does
-    not detect an unresponsive web service on a host that is still running.
+    A host failure interrupts service for about 10 seconds and affects only the users on that host. If a host
+    is running but its web service stops responding, NLB does not detect the failure.

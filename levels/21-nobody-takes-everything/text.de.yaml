@@ -1,22 +1,21 @@
 title: Gruppen beim Failover verteilen
 summary: >-
-  Auf einem Knoten laufen drei Gruppen, die übrigen Knoten können nur je eine weitere aufnehmen. Legen Sie
+  Auf einem Knoten laufen drei Gruppen. Die übrigen Knoten können nur je eine weitere aufnehmen. Legen Sie
   bevorzugte Besitzer fest, damit die Last auch nach zwei Ausfällen verteilt bleibt.
 briefing:
   - >-
-    Situation: Es ist Montag, 9:00 Uhr. Als NODE1 im Frühjahr ausfiel, übernahm NODE2 alle drei Gruppen und
-    brach fünf Minuten später unter der Last zusammen. Der Arbeitsspeicher jedes Knotens ist für eine
-    zusätzliche Gruppe ausgelegt, doch die Failovereinstellungen berücksichtigen das bis heute nicht. Auf
-    NODE1 laufen EVS1 (300 Benutzer), STOCK und ORDERS. EVS2 läuft auf NODE2, TILLS auf NODE3 und PAYROLL
-    auf NODE4.
+    Situation: Es ist Montag, 9:00 Uhr. Als NODE1 im Frühjahr ausfiel, übernahm NODE2 alle drei Gruppen. Fünf
+    Minuten später stürzte NODE2 wegen Überlastung ab. Der Arbeitsspeicher jedes Knotens reicht nur für eine
+    zusätzliche Gruppe. Die Failovereinstellungen berücksichtigen diese Grenze bisher nicht. Auf NODE1 laufen
+    EVS1 (300 Benutzer), STOCK und ORDERS. EVS2 läuft auf NODE2, TILLS auf NODE3 und PAYROLL auf NODE4.
   - >-
     Aufgabe: Konfigurieren Sie die drei Gruppen auf NODE1 so, dass sie bei einem Failover auf drei
-    verschiedene Knoten wechseln. Planen Sie auch einen zweiten Ausfall ein, denn als Nächstes könnte der
-    Knoten ausfallen, der EVS1 übernimmt.
+    verschiedene Knoten wechseln. Planen Sie auch einen zweiten Ausfall ein. Er könnte den Knoten treffen, der
+    EVS1 übernimmt.
   - >-
-    Vorgaben: Wenn NODE1 ausfällt, wird er heute nicht mehr repariert. Nach einem zweiten Ausfall dürfen auf
-    jedem verbleibenden Knoten höchstens drei Gruppen laufen. Ein Knoten kann nur einen virtuellen
-    Exchange-Server ausführen.
+    Vorgaben: Wenn NODE1 ausfällt, muss der Cluster für den Rest des Tages ohne diesen Knoten auskommen. Nach
+    einem zweiten Ausfall dürfen auf jedem verbleibenden Knoten höchstens drei Gruppen laufen. In diesem
+    Cluster kann jeder Knoten nur einen virtuellen Exchange-Server ausführen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: NODE1, value: "EVS1 (300 Benutzer), STOCK (Lager), ORDERS (Bestellungen)" }
@@ -52,21 +51,21 @@ objectives:
         NODE1 benötigt ein anderes Ziel.
       - Wählen Sie als Failoverziel zum Beispiel NODE3 für EVS1, NODE4 für STOCK und NODE2 für ORDERS.
       - - >-
-          Wenn ein Knoten zwei Gruppen übernommen hat, verschieben Sie manuell eine Gruppe ohne Postfächer,
-          und korrigieren Sie deren bevorzugte Besitzer.
+          Wenn ein Knoten zwei Gruppen übernommen hat, verschieben Sie eine davon manuell. Wählen Sie dazu
+          eine Gruppe ohne Postfächer, und korrigieren Sie anschließend deren bevorzugte Besitzer.
         - >-
-          Falls bereits ein zweiter Knoten nicht mehr reagiert, halten Sie seinen Netzschalter gedrückt, bis
-          er sich ausschaltet. Schalten Sie den Knoten dann wieder ein.
+          Falls inzwischen ein zweiter Knoten nicht mehr reagiert, halten Sie dessen Netzschalter gedrückt,
+          bis sich der Server ausschaltet. Schalten Sie den Knoten dann wieder ein.
   second:
     title: Ausfall des neuen Besitzers von EVS1 überstehen
     hints:
       - >-
-        Bei einem Failover wechselt eine Gruppe auf den Knoten, der in ihrer Liste auf den aktuellen
-        Besitzer folgt. Welcher Knoten ist das bei EVS1?
-      - Da auf NODE2 weiterhin EVS2 läuft, kann nur noch ein Knoten EVS1 übernehmen.
+        Bei einem Failover wechselt die Gruppe auf den nächsten Knoten in der Liste der bevorzugten Besitzer.
+        Welcher Knoten ist das bei EVS1?
+      - Da EVS2 weiterhin auf NODE2 läuft, kommt für EVS1 nur noch ein Knoten infrage.
       - - >-
-          Wenn EVS1 auf NODE3 läuft, ordnen Sie die bevorzugten Besitzer so an, dass auf NODE3 zuerst NODE4
-          und dann NODE2 folgt.
+          Wenn EVS1 auf NODE3 läuft, ordnen Sie die bevorzugten Besitzer in der Reihenfolge NODE3, NODE4,
+          NODE2 an.
         - Lassen Sie die Gruppe online, während Sie die Liste ändern.
   evenly:
     title: Alle sechs Gruppen betreiben (höchstens drei pro Knoten)
@@ -81,11 +80,11 @@ objectives:
         - Wenn das Failover bereits erfolgt ist, verschieben Sie manuell eine Gruppe ohne Postfächer.
 lessons:
   - >-
-    Um die Last eines ausgefallenen Knotens zu verteilen, weisen Sie jeder seiner Gruppen einen anderen
-    zweiten bevorzugten Besitzer zu.
+    Um die Last eines ausgefallenen Knotens zu verteilen, setzen Sie bei jeder Gruppe einen anderen
+    bevorzugten Besitzer an die zweite Stelle.
   - >-
-    Bei diesem Entwurf benötigt jeder Knoten Kapazitätsreserven. Zusammen entsprechen sie einem
-    Standbyknoten.
+    Bei dieser Konfiguration benötigt jeder Knoten Kapazitätsreserven. Zusammen entsprechen diese Reserven der
+    Kapazität eines Standbyknotens.
   - >-
     Bei einem Failover wählt der Cluster den Knoten, der in der Liste auf den aktuellen Besitzer folgt. Nach
     dem letzten Eintrag folgen die übrigen Knoten in der Reihenfolge ihres Beitritts zum Cluster.

@@ -1,19 +1,20 @@
 title: Distribute groups on failover
 summary: >-
   One node hosts three groups, and each of the other nodes has capacity for only one more. Use preferred
-  owners to keep the load balanced through two failures.
+  owners to keep the load balanced even after two failures.
 briefing:
   - >-
-    Situation: It is 9:00 AM on Monday. When NODE1 failed last spring, all three of its groups failed over
-    to NODE2, which crashed under the load five minutes later. Each node has enough memory for one
-    additional group, but the failover settings still do not reflect this limit. NODE1 hosts EVS1 (300
-    users), STOCK, and ORDERS. NODE2 hosts EVS2, NODE3 hosts TILLS, and NODE4 hosts PAYROLL.
+    Situation: It is 9:00 AM on Monday. When NODE1 failed last spring, NODE2 took over all three of its
+    groups. Five minutes later, NODE2 crashed under the load. Each node has enough memory for only one
+    additional group, but the failover settings still do not reflect this limit. NODE1 hosts EVS1 (300 users),
+    STOCK, and ORDERS. NODE2 hosts EVS2, NODE3 hosts TILLS, and NODE4 hosts PAYROLL.
   - >-
     Task: Configure the three groups on NODE1 to fail over to three different nodes. Plan for a second
     failure as well, because the node that takes over EVS1 might be the next to fail.
   - >-
-    Constraints: If NODE1 fails, it will not be repaired today. After a second failure, each remaining node
-    must host no more than three groups. A node can run only one Exchange Virtual Server.
+    Constraints: If NODE1 fails, the cluster must run without it for the rest of the day. After a second
+    failure, no node is allowed to host more than three groups. In this cluster, each node can run only one
+    Exchange Virtual Server.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: NODE1, value: "EVS1 (300 users), STOCK, ORDERS" }
@@ -44,11 +45,11 @@ objectives:
         different target.
       - For example, configure EVS1 to fail over to NODE3, STOCK to NODE4, and ORDERS to NODE2.
       - - >-
-          If two groups failed over to the same node, manually move one that has no mailboxes, and correct
-          its preferred owners.
+          If two groups failed over to the same node, move one of them manually. Choose a group that has no
+          mailboxes, and then correct its preferred owners list.
         - >-
-          If a second node has already stopped responding, hold down its power button until it turns off,
-          and then turn it back on.
+          If a second node has already stopped responding, press and hold its power button until the server
+          turns off. Then turn the server back on.
   second:
     title: Survive the failure of the node that takes over EVS1
     hints:
@@ -70,8 +71,7 @@ objectives:
           first two preferred owners of TILLS.
         - If the failover has already occurred, manually move a group that has no mailboxes.
 lessons:
-  - >-
-    To distribute the load of a failed node, assign a different second preferred owner to each of its groups.
+  - To distribute a failed node's load, list a different node as the second preferred owner of each group.
   - >-
     This design requires spare capacity on every node. The total spare capacity is equivalent to one standby
     node.

@@ -9,11 +9,12 @@ briefing:
     Einstellungen stammen noch aus der Zeit vor der Erweiterung.
   - >-
     Aufgabe: Konfigurieren Sie den Cluster so, dass er das Failoverziel für jede Gruppe zufällig wählt. Die
-    Dienste können auf jedem Knoten laufen, und die Pflege einzelner Besitzerlisten wäre zu aufwendig.
+    Dienste können auf jedem Knoten laufen. Für jeden Dienst eine eigene Besitzerliste zu pflegen, wäre zu
+    aufwendig.
   - >-
-    Vorgaben: Jede Gruppe benötigt ein Failoverziel, und es dürfen nicht alle Gruppen auf denselben Knoten
-    wechseln. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen Sie damit, dass beide bis
-    zum Abend ausfallen und nicht repariert werden.
+    Vorgaben: Jede Gruppe benötigt ein Failoverziel. Nach einem Failover müssen die Gruppen auf mindestens
+    zwei Knoten verteilt sein. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen Sie damit,
+    dass beide bis zum Abend ausfallen und nicht repariert werden.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - label: Gruppen auf NODE1
@@ -27,8 +28,8 @@ objectives:
     title: Ausfall von NODE1 überstehen
     hints:
       - >-
-        Vergleichen Sie die Eigenschaften der sechs Gruppen. Welcher Knoten würde sie bei einem Failover
-        jeweils übernehmen?
+        Vergleichen Sie die Eigenschaften der sechs Gruppen. Auf welchen Knoten würde die jeweilige Gruppe bei
+        einem Failover wechseln?
       - >-
         Alle sechs Gruppen haben dieselben bevorzugten Besitzer. Wenn die Liste leer ist, wählt der Cluster
         bei einem Knotenausfall das Ziel zufällig aus.
@@ -58,8 +59,8 @@ objectives:
         Eine Gruppe ohne bevorzugte Besitzer kann auf jeden Knoten wechseln, der als Besitzer zugelassen
         ist. Welche Knoten sind für EVS1 zugelassen?
       - >-
-        Mögliche Besitzer werden pro Ressource festgelegt. Eine Gruppe kann nur auf einem Knoten laufen, der
-        möglicher Besitzer aller ihrer Ressourcen ist.
+        Mögliche Besitzer werden pro Ressource festgelegt. Ein Knoten kann eine Gruppe nur übernehmen, wenn er
+        bei allen Ressourcen der Gruppe als möglicher Besitzer eingetragen ist.
       - - >-
           Öffnen Sie in der Gruppe EVS1 die Eigenschaften von Disk S. Als mögliche Besitzer sind nur NODE1
           und NODE2 eingetragen.
@@ -86,7 +87,7 @@ lessons:
     Wenn alle Gruppen dieselbe Liste bevorzugter Besitzer haben, muss ein einziger Knoten die gesamte Last
     übernehmen.
   - >-
-    Die Zufallsauswahl berücksichtigt nur mögliche Besitzer. Eine einzige eingeschränkte Ressource kann
-    daher das Failover ihrer Gruppe verhindern. Prüfen Sie nach einer Clustererweiterung die möglichen
-    Besitzer aller Ressourcen.
+    Die Zufallsauswahl berücksichtigt nur mögliche Besitzer. Eine unvollständige Besitzerliste bei einer
+    einzigen Ressource kann daher das Failover der gesamten Gruppe verhindern. Prüfen Sie nach einer
+    Clustererweiterung die möglichen Besitzer aller Ressourcen.
   - Die Listen bevorzugter Besitzer werden beim Hinzufügen von Knoten nicht automatisch angepasst.

@@ -4,16 +4,16 @@ summary: >-
   fail over to a randomly selected node.
 briefing:
   - >-
-    Situation: It is 10:00 AM on Wednesday. NODE1 hosts six groups: EVS1, which has 240 users, and five
-    small services. NODE3 and NODE4 joined the cluster last month and are still idle. The settings have not
-    changed since the cluster had only two nodes.
+    Situation: It is 10:00 AM on Wednesday. NODE1 hosts six groups: EVS1, which has 240 users, and five small
+    services. NODE3 and NODE4 joined the cluster last month and are still idle. The failover settings have not
+    been updated since the two nodes were added.
   - >-
-    Task: Configure the cluster to select a random failover target for each group. The services can run on
-    any node, and there are too many of them to maintain individual owner lists.
+    Task: Configure the cluster to select a random failover target for each group. The services can run on any
+    node. Maintaining a separate owner list for each service would be impractical.
   - >-
-    Constraints: Every group must have a failover target, and the groups must not all fail over to the same
-    node. NODE1 and NODE2 are aging servers from the same batch. Expect both to fail before this evening,
-    and do not count on repairs.
+    Constraints: Every group must have a failover target. After a failover, the groups must be distributed
+    across at least two nodes. NODE1 and NODE2 are aging servers from the same batch. Assume that both servers
+    will fail by this evening and will not be repaired.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: Groups on NODE1, value: "EVS1 (240 users), STOCK, ORDERS, PAYROLL, TILLS, ROTA" }
@@ -31,8 +31,8 @@ objectives:
           In Cluster Administrator, open the properties of each group. On the “General” tab, click “Modify”
           and remove all preferred owners.
         - >-
-          Alternatively, run cluster group STOCK /setowners:"" at a command prompt, and repeat the command
-          for each of the other groups.
+          Alternatively, at a command prompt, run cluster group STOCK /setowners:"". Repeat the command for
+          each of the other groups.
         - Check the possible owners of each resource, and then click “Next event”.
   scattered:
     title: Run the six groups across at least two nodes
@@ -50,11 +50,11 @@ objectives:
         A group without preferred owners can fail over to any node that is allowed to host it. Which nodes
         are allowed to host EVS1?
       - >-
-        Possible owners are set for each resource. A group can run only on a node that is a possible owner
-        of all its resources.
+        Possible owners are set for each resource. A node can host a group only if it is a possible owner of
+        every resource in that group.
       - - In the EVS1 group, open the properties of Disk S. Its only possible owners are NODE1 and NODE2.
         - On the “General” tab, under “Possible owners”, click “Modify” and add NODE3 and NODE4.
-        - Check the other groups. One more resource has the same restriction.
+        - Check the other groups. One other resource has the same restriction.
   anywhere:
     title: Run all six groups on the remaining nodes
     hints:
@@ -70,6 +70,7 @@ lessons:
     there are many small groups, random failover balances the load as effectively as manual planning.
   - If every group has the same preferred owners list, the entire load fails over to a single node.
   - >-
-    Random failover considers only possible owners, so one restricted resource can prevent its entire group
-    from failing over. After you add nodes, review the possible owners of every resource.
+    Random failover considers only possible owners. An incomplete possible owners list on one resource can
+    therefore prevent the entire group from failing over. After you add nodes, review the possible owners of
+    every resource.
   - Preferred owners lists are not updated automatically when you add nodes.

@@ -6,15 +6,15 @@ briefing:
   - >-
     Situation: Es ist Dienstag, 8:00 Uhr. NODE1 und NODE2 sind verkabelt. IP-Adressen, Volumes und
     Clusterdienstkonto sind eingerichtet. NODE2 ist ausgeschaltet, damit bis zur Erstellung des Clusters nur
-    ein Knoten auf die gemeinsamen Datenträger zugreift. Angeschlossen sind das neue Speichersystem ARRAY1
-    und das frühere Testsystem ARRAY2, das schon zweimal ausgefallen ist und nicht mehr gewartet wird.
+    ein Knoten auf die gemeinsamen Datenträger zugreift. Angeschlossen sind das neue Speichersystem ARRAY1 und
+    das frühere Testsystem ARRAY2. ARRAY2 ist schon zweimal ausgefallen und wird nicht mehr gewartet.
   - >-
-    Aufgabe: Erstellen Sie den Cluster, installieren Sie Exchange, und nehmen Sie EVS1 noch heute für 150
-    Benutzer in Betrieb. Prüfen Sie im Assistenten für neue Servercluster das vorgeschlagene Quorum, bevor
-    Sie die Konfiguration übernehmen.
+    Aufgabe: Erstellen Sie den Cluster, und installieren Sie Exchange. EVS1 muss noch heute für 150 Benutzer
+    verfügbar sein. Prüfen Sie im Assistenten für neue Servercluster das vorgeschlagene Quorum, bevor Sie die
+    Konfiguration übernehmen.
   - >-
-    Vorgaben: Speichern Sie nichts Wichtiges auf ARRAY2, denn das System wird nach der Inbetriebnahme von
-    EVS1 endgültig ausfallen. Später fällt auch der aktive Knoten aus. Keiner der beiden Ausfälle soll den
+    Vorgaben: Speichern Sie keine wichtigen Daten auf ARRAY2. Dieses System wird nach der Inbetriebnahme von
+    EVS1 dauerhaft ausfallen. Später fällt auch der aktive Knoten aus. Keiner der beiden Ausfälle soll den
     Betrieb länger als ein bis zwei Minuten unterbrechen.
 plan:
   - label: Cluster
@@ -44,8 +44,8 @@ objectives:
           Öffnen Sie auf NODE1 die Clusterverwaltung, und wählen Sie „Neuen Cluster erstellen“. Geben Sie
           die Werte aus „Namen und Adressen“ ein.
         - >-
-          Klicken Sie auf der Seite „Vorgeschlagene Clusterkonfiguration“ auf „Quorum“, wählen Sie
-          Datenträger Q aus, und klicken Sie auf „OK“. Schließen Sie den Assistenten ab.
+          Klicken Sie auf der Seite „Vorgeschlagene Clusterkonfiguration“ auf „Quorum“. Wählen Sie Datenträger
+          Q aus, und klicken Sie auf „OK“. Schließen Sie den Assistenten ab.
         - >-
           Drücken Sie den Netzschalter an der Vorderseite von NODE2, und warten Sie, bis Windows gestartet
           ist.
@@ -79,7 +79,7 @@ objectives:
           IP-Adresse. Erstellen Sie noch keine Anwendungsressource.
         - >-
           Schalten Sie EVS1 online. Erstellen Sie die Ressource EVS1 System Attendant mit Abhängigkeiten von
-          EVS1 Network Name und Disk S, und schalten Sie die Gruppe erneut online.
+          EVS1 Network Name und Disk S. Schalten Sie die Gruppe dann erneut online.
   array:
     title: Ausfall des alten Speichersystems überstehen
     hints:
@@ -90,15 +90,15 @@ objectives:
         Sie können die Quorumressource im laufenden Betrieb wechseln. Wenn der Quorumdatenträger bereits
         ausgefallen ist, müssen Sie zuerst einen Knoten ohne Quorum starten.
       - - >-
-          Wenn sich das Quorum auf Disk T befindet und der Cluster noch läuft, wählen Sie jetzt auf der
-          Registerkarte „Quorum“ Disk Q aus. Die übrigen Schritte entfallen dann.
+          Wenn der Cluster noch läuft und Disk T als Quorumdatenträger verwendet, wählen Sie auf der
+          Registerkarte „Quorum“ die Ressource Disk Q aus. Die übrigen Schritte entfallen dann.
         - >-
           Wenn der Cluster ausgefallen ist, beenden Sie den Clusterdienst auf beiden Knoten. Führen Sie auf
           NODE1 an der Eingabeaufforderung net start clussvc /fixquorum aus.
         - Schalten Sie Disk Q online, und legen Sie diesen Datenträger als Quorumressource fest.
         - >-
-          Beenden Sie den Clusterdienst, und starten Sie ihn ohne /fixquorum zuerst auf NODE1 und dann auf
-          NODE2.
+          Beenden Sie den Clusterdienst auf NODE1, und starten Sie ihn ohne /fixquorum neu. Starten Sie den
+          Dienst anschließend auf NODE2.
         - Schalten Sie EVS1 online.
   node:
     title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
@@ -116,8 +116,8 @@ lessons:
     Der Assistent wählt den kleinsten NTFS-Datenträger, der für das Quorum ausreicht. Die Zuverlässigkeit
     des Speichersystems berücksichtigt er nicht.
   - >-
-    Der Quorumdatenträger enthält nur wenige Daten, ist aber ein Single Point of Failure. Fällt er aus,
-    fällt der gesamte Cluster aus, auch wenn alle Knoten und Daten intakt sind.
+    Der Quorumdatenträger enthält nur wenige Daten, ist aber ein Single Point of Failure. Sein Ausfall legt
+    den gesamten Cluster still, auch wenn alle Knoten und Daten intakt sind.
   - >-
     Ein lokales Quorum eignet sich für einen einzelnen Knoten, ein Hauptknotensatz für mindestens drei
     Knoten. Verwenden Sie bei zwei Knoten mit gemeinsamem Speicher einen Quorumdatenträger im

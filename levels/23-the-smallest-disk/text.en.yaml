@@ -4,15 +4,15 @@ summary: >-
   the cluster.
 briefing:
   - >-
-    Situation: It is 8:00 AM on Tuesday. NODE1 and NODE2 are cabled, and the IP addresses, volumes, and
-    Cluster service account are ready. NODE2 is turned off so that only one node can access the shared disks
-    until the cluster exists. Two storage arrays are connected. ARRAY1 is new, and ARRAY2 is a former test
+    Situation: It is 8:00 AM on Tuesday. NODE1 and NODE2 are cabled. The IP addresses, volumes, and Cluster
+    service account are already configured. NODE2 is turned off to prevent it from accessing the shared disks
+    before you create the cluster. Two storage arrays are connected. ARRAY1 is new. ARRAY2 is a former test
     system that has failed twice and is no longer maintained.
   - >-
-    Task: Create the cluster, install Exchange, and bring EVS1 online for 150 users today. In the New Server
-    Cluster Wizard, review the proposed quorum before you accept the configuration.
+    Task: Create the cluster and install Exchange. EVS1 must be online for 150 users by the end of the day. In
+    the New Server Cluster Wizard, review the proposed quorum before you accept the configuration.
   - >-
-    Constraints: Do not store anything important on ARRAY2, which will fail permanently after EVS1 comes
+    Constraints: Do not store critical data on ARRAY2. This array will fail permanently after EVS1 comes
     online. The active node will fail later. Neither failure should interrupt service for more than a minute
     or two.
 plan:
@@ -42,7 +42,7 @@ objectives:
           On NODE1, open Cluster Administrator and select “Create new cluster”. Enter the values listed
           under “Names and addresses”.
         - >-
-          On the “Proposed Cluster Configuration” page, click “Quorum”, select disk Q, and click “OK”.
+          On the “Proposed Cluster Configuration” page, click “Quorum”. Select disk Q, and then click “OK”.
           Complete the wizard.
         - Press the power button on the front of NODE2, and wait for Windows to start.
         - >-
@@ -71,11 +71,11 @@ objectives:
         - Run Exchange Setup on NODE1 and then on NODE2.
         - >-
           Select “File” > “Configure Application” and create a virtual server in the existing group that
-          contains Disk S. Use EVS1 as the group name and network name, and 10.1.0.31 as the IP address. Do
-          not create an application resource yet.
+          contains Disk S. Enter EVS1 as both the group name and the network name. Enter 10.1.0.31 as the IP
+          address. Do not create an application resource yet.
         - >-
-          Bring EVS1 online. Create the EVS1 System Attendant resource with dependencies on EVS1 Network
-          Name and Disk S, and then bring the group online again.
+          Bring EVS1 online. Create the EVS1 System Attendant resource with dependencies on EVS1 Network Name
+          and Disk S. Then bring the group online again.
   array:
     title: Survive the failure of the old storage array
     hints:
@@ -84,13 +84,15 @@ objectives:
         You can change the quorum resource while the cluster is running. If the quorum disk has already
         failed, you must first start one node without a quorum.
       - - >-
-          If the quorum is on Disk T and the cluster is still running, select Disk Q on the “Quorum” tab now
-          and skip the remaining steps.
+          If the cluster is still running with Disk T as its quorum disk, open the “Quorum” tab and select
+          Disk Q. You can then skip the remaining steps.
         - >-
-          If the cluster is down, stop the Cluster service on both nodes. On NODE1, run net start clussvc
-          /fixquorum at a command prompt.
+          If the cluster is down, stop the Cluster service on both nodes. At a command prompt on NODE1, run
+          net start clussvc /fixquorum.
         - Bring Disk Q online and select it as the quorum resource.
-        - Stop the Cluster service, and then start it without /fixquorum, first on NODE1 and then on NODE2.
+        - >-
+          On NODE1, stop the Cluster service and start it again without /fixquorum. Then start the service on
+          NODE2.
         - Bring EVS1 online.
   node:
     title: Survive the failure of {hit:node-lost|the active node}

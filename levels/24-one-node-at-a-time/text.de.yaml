@@ -4,17 +4,17 @@ summary: >-
   Exchange Server 2003.
 briefing:
   - >-
-    Situation: Es ist Samstag, 8:00 Uhr. Im Cluster des Krankenhauses läuft auf NODE1 und NODE2 Exchange
-    2000. EVS1 befindet sich auf NODE1 und wird von 300 Benutzern rund um die Uhr verwendet. Ein
+    Situation: Es ist Samstag, 8:00 Uhr. Der Cluster des Krankenhauses wird mit Exchange 2000 auf NODE1 und
+    NODE2 betrieben. EVS1 befindet sich auf NODE1 und wird von 300 Benutzern rund um die Uhr verwendet. Ein
     Wartungsfenster gibt es daher nicht.
   - >-
-    Aufgabe: Aktualisieren Sie den Cluster auf Exchange Server 2003. Für die Programmdateien verwenden Sie
-    Exchange-Setup, das pro Knoten etwa 15 Minuten benötigt. Den virtuellen Exchange-Server aktualisieren
-    Sie in wenigen Augenblicken in der Clusterverwaltung.
+    Aufgabe: Aktualisieren Sie den Cluster auf Exchange Server 2003. Die Programmdateien aktualisieren Sie mit
+    Exchange-Setup. Der Vorgang dauert pro Knoten etwa 15 Minuten. Den virtuellen Exchange-Server
+    aktualisieren Sie in der Clusterverwaltung. Dieser Schritt dauert nur einen Moment.
   - >-
-    Vorgaben: Ein virtueller Server läuft nur auf einem Knoten mit derselben Exchange-Version. Solange sich
-    die Versionen der Knoten unterscheiden, ist daher kein Failover möglich. Halten Sie diese Phase kurz,
-    denn schon 70 Minuten nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen.
+    Vorgaben: Betreiben Sie die Knoten so kurz wie möglich mit unterschiedlichen Exchange-Versionen. In dieser
+    Zeit ist kein Failover möglich, weil der virtuelle Server und der Knoten dieselbe Version haben müssen.
+    Schon 70 Minuten nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1, 300 Benutzer" }
@@ -39,8 +39,8 @@ objectives:
         Solange sich EVS1 auf NODE1 befindet, können Sie diesen Knoten nicht aktualisieren. Was ist
         erforderlich, damit EVS1 auf NODE2 laufen kann?
       - >-
-        Schalten Sie EVS1 offline, verschieben und aktualisieren Sie ihn, und schalten Sie ihn sofort wieder
-        online. Danach können Sie Setup auf NODE1 ausführen.
+        Schalten Sie EVS1 offline, und verschieben Sie die Gruppe. Aktualisieren Sie dann den virtuellen
+        Server, und schalten Sie ihn sofort wieder online. Danach können Sie Setup auf NODE1 ausführen.
       - - >-
           Schalten Sie die Gruppe EVS1 in der Clusterverwaltung offline, und wählen Sie dann „Gruppe
           verschieben“.
@@ -70,8 +70,8 @@ objectives:
         - Wenn EVS1 auf dem verbleibenden Knoten nicht startet, führen Sie dort Exchange-Setup aus.
 lessons:
   - >-
-    Bei einem parallelen Update (Rolling Upgrade) aktualisieren Sie die Knoten nacheinander im laufenden
-    Betrieb. Ausfallzeit entsteht nur beim Verschieben und Aktualisieren des virtuellen Servers.
+    Bei einem Rolling Upgrade aktualisieren Sie die Knoten nacheinander im laufenden Betrieb. Ausfallzeit
+    entsteht nur beim Verschieben und Aktualisieren des virtuellen Servers.
   - >-
     Die Programmdateien und der virtuelle Server werden getrennt aktualisiert. Aktualisieren Sie zuerst den
     passiven Knoten, dann den virtuellen Server und zuletzt den anderen Knoten.
@@ -79,5 +79,5 @@ lessons:
     Solange die beiden Knoten unterschiedliche Exchange-Versionen ausführen, ist kein Failover möglich.
     Beginnen Sie die Aktualisierung nur, wenn Sie genug Zeit haben, sie abzuschließen.
   - >-
-    Die Aktualisierung lässt sich nicht rückgängig machen, und ein aktualisierter virtueller Server läuft
-    nicht mehr unter Exchange 2000. Erstellen Sie daher vorher eine Sicherung.
+    Die Aktualisierung lässt sich nicht rückgängig machen. Der virtuelle Server läuft danach nicht mehr unter
+    Exchange 2000. Erstellen Sie daher vorher eine Sicherung.

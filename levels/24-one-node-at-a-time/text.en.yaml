@@ -5,15 +5,15 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Saturday. The hospital’s cluster runs Exchange 2000 on NODE1 and NODE2. EVS1
-    is on NODE1 and serves 300 users around the clock, so there is no maintenance window.
+    runs on NODE1. Its 300 users need access around the clock, so there is no maintenance window.
   - >-
-    Task: Upgrade the cluster to Exchange Server 2003. Use Exchange Setup to upgrade the program files,
-    which takes about 15 minutes per node. Use Cluster Administrator to upgrade the Exchange Virtual Server,
-    which takes only a moment.
+    Task: Upgrade the cluster to Exchange Server 2003. Use Exchange Setup to upgrade the program files. Setup
+    takes about 15 minutes per node. Use Cluster Administrator to upgrade the Exchange Virtual Server. This
+    step takes only a moment.
   - >-
-    Constraints: A virtual server runs only on a node that has the same Exchange version, so EVS1 cannot
-    fail over while the nodes run different versions. Keep this period short. The active node can fail as
-    early as 70 minutes after you upgrade the first node.
+    Constraints: Minimize the time during which the nodes run different Exchange versions. EVS1 cannot fail
+    over during this time, because a virtual server's version must match that of its node. The active node
+    might fail as early as 70 minutes after you upgrade the first node.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1, 300 users" }
@@ -36,8 +36,8 @@ objectives:
     hints:
       - You cannot upgrade NODE1 while it hosts EVS1. What must you do before EVS1 can run on NODE2?
       - >-
-        Take EVS1 offline, move it, upgrade it, and bring it back online without delay. You can then run
-        Setup on NODE1.
+        Take EVS1 offline and move it to the upgraded node. Then upgrade the virtual server and immediately
+        bring it back online. You can then run Setup on NODE1.
       - - In Cluster Administrator, take the EVS1 group offline, and then select “Move Group”.
         - >-
           Under “Resources”, right-click EVS1 System Attendant and select “Upgrade Exchange Virtual Server”.
@@ -49,17 +49,17 @@ objectives:
     hints:
       - Verify that EVS1 is online, and check the top bar for remaining risks.
       - >-
-        An Exchange 2000 virtual server cannot start on an upgraded node, and the event log records the
-        error. After you upgrade the virtual server, it can run on either node.
+        An Exchange 2000 virtual server cannot start on an upgraded node. The failure is recorded in the event
+        log. After you upgrade the virtual server, it can run on either node.
       - - >-
-          If EVS1 is not running, take the entire group offline, upgrade the virtual server if necessary,
-          and bring the group online.
+          If EVS1 is not running, take the entire group offline. Upgrade the virtual server if necessary, and
+          then bring the group online.
         - If Setup is still running on NODE1, wait for it to finish.
   survive:
     title: Survive the failure of {hit:node-lost|the active node}
     hints:
       - If the top bar shows no risks, no further action is required.
-      - Open Cluster Administrator on the passive node to watch EVS1 fail over.
+      - In Cluster Administrator on the passive node, watch EVS1 fail over.
       - - Click “Next event” to skip ahead to the failure.
         - If EVS1 fails to start on the surviving node, run Exchange Setup on that node.
 lessons:
@@ -73,5 +73,5 @@ lessons:
     Failover is not possible while the two nodes run different Exchange versions. Start an upgrade only if
     you have time to finish it.
   - >-
-    The upgrade cannot be undone, and an upgraded virtual server cannot run on an Exchange 2000 node. Create
-    a backup before you begin.
+    The upgrade cannot be undone. An upgraded virtual server can no longer run on an Exchange 2000 node.
+    Create a backup before you begin.

@@ -1,20 +1,20 @@
 title: Auf Einzelknotencluster umstellen
 summary: >-
-  Der zweite Knoten wird abgegeben, und der Quorumdatenträger droht auszufallen. Stellen Sie auf einen
-  Knoten mit lokalem Quorum um, und beobachten Sie, welche Ausfälle er übersteht.
+  Eine Zweigstelle muss künftig ohne den zweiten Knoten und den fehlerhaften Quorumdatenträger auskommen.
+  Richten Sie ein lokales Quorum ein, und prüfen Sie, welche Ausfälle der Cluster übersteht.
 briefing:
   - >-
     Situation: Es ist Freitag, 8:00 Uhr. Die Zweigstelle wird verkleinert und muss NODE2 an die Zentrale
     zurückgeben. Dieser Knoten stellt derzeit 120 Postfächer bereit. Außerdem meldet das Speichersystem seit
-    Wochen Fehler auf dem Quorumdatenträger (Datenträger 1), und für Ersatz fehlt das Budget.
+    Wochen Fehler auf dem Quorumdatenträger (Datenträger 1). Für einen Ersatz fehlt das Budget.
   - >-
-    Aufgabe: Entfernen Sie NODE2 aus dem Cluster, und betreiben Sie NODE1 als Einzelknotencluster. Da ein
-    einzelner Knoten keinen gemeinsamen Quorumdatenträger benötigt, können Sie das Quorum auf seinen
-    Systemdatenträger verlegen.
+    Aufgabe: Entfernen Sie NODE2 aus dem Cluster, und betreiben Sie NODE1 als Einzelknotencluster. Verschieben
+    Sie das Quorum auf den Systemdatenträger. Ein einzelner Knoten benötigt für die Arbitrierung keinen
+    gemeinsamen Datenträger.
   - >-
     Vorgaben: Der Cluster muss bestehen bleiben, weil sich ein virtueller Exchange-Server nicht in einen
-    eigenständigen Server umwandeln lässt. Ein Failover ist künftig nicht mehr möglich. Ausgefallene
-    Komponenten, die nicht automatisch neu starten, müssen Sie manuell starten.
+    eigenständigen Server umwandeln lässt. Ein Failover ist künftig nicht mehr möglich. Wenn eine ausgefallene
+    Komponente nicht automatisch neu gestartet wird, müssen Sie manuell eingreifen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30 (NODE1 behalten, NODE2 entfernen)" }
   - { label: EVS1, value: "120 Benutzer, auf NODE2, Disk S" }
@@ -28,8 +28,8 @@ objectives:
     title: NODE2 aus dem Cluster entfernen
     hints:
       - >-
-        Bevor Sie einen Knoten entfernen, müssen Sie seinen Clusterdienst beenden. Welche Gruppen laufen
-        noch auf NODE2?
+        Bevor Sie einen Knoten entfernen, müssen Sie den Clusterdienst auf diesem Knoten beenden. Welche
+        Gruppen laufen noch auf NODE2?
       - >-
         Verschieben Sie EVS1 auf NODE1, und warten Sie, bis die Gruppe online ist. Beenden Sie dann den
         Clusterdienst auf NODE2, oder fahren Sie den Server herunter.
@@ -65,8 +65,8 @@ objectives:
           Schalten Sie Disk Q in der Clusterverwaltung offline, und löschen Sie die Ressource möglichst noch
           vor dem Ausfall. MSDTC verwendet Disk T und ist daher nicht betroffen.
         - >-
-          Wenn die Gruppe bereits fehlgeschlagen ist, löschen Sie Disk Q, und schalten Sie die Gruppe danach
-          online.
+          Wenn sich die Gruppe bereits im Fehlerzustand befindet, löschen Sie Disk Q. Schalten Sie die Gruppe
+          danach online.
   service:
     title: Ausfall des Clusterdienstes überstehen
     hints:
@@ -81,11 +81,11 @@ objectives:
     hints:
       - Da kein Failover möglich ist, dauert der Ausfall an, bis Sie NODE1 wieder starten.
       - >-
-        Beide Netzkabel sind abgezogen. Schließen Sie sie möglichst schnell an die Steckdosen an, die unter
-        „Namen und Adressen“ aufgeführt sind.
+        Beide Netzkabel sind abgezogen. Schließen Sie die Kabel umgehend an die Ausgänge an, die unter „Namen
+        und Adressen“ aufgeführt sind.
       - - >-
-          Verbinden Sie das Netzteil PSU1 von NODE1 mit OUT1 von PDU-A und PSU2 mit OUT3 von UPS-A. Drücken
-          Sie dann den Netzschalter.
+          Verbinden Sie an NODE1 das Netzteil PSU1 mit PDU-A (OUT1) und PSU2 mit UPS-A (OUT3). Drücken Sie
+          dann den Netzschalter.
         - Warten Sie, bis Windows, der Clusterdienst und EVS1 automatisch gestartet wurden.
 lessons:
   - >-
@@ -93,7 +93,7 @@ lessons:
     Tests, als Vorstufe eines größeren Clusters und für Anwendungen, die als virtueller Server laufen
     müssen.
   - >-
-    Ein lokales Quorum benötigt keinen gemeinsamen Datenträger, unterstützt aber nur einen Knoten. Verlegen
+    Ein lokales Quorum benötigt keinen gemeinsamen Datenträger, unterstützt aber nur einen Knoten. Verschieben
     Sie das Quorum wieder auf einen gemeinsamen Datenträger, bevor Sie einen zweiten Knoten hinzufügen.
   - >-
     Eine neue Quorumressource wird erst verwendet, wenn Sie sie in den Clustereigenschaften auswählen. Die

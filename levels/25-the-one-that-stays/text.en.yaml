@@ -1,15 +1,15 @@
 title: Convert to a single-node cluster
 summary: >-
-  The second node must be returned, and the quorum disk is failing. Switch to a single node with a local
-  quorum, and find out which failures it can recover from.
+  A branch office must give up one node and stop using a failing quorum disk. Switch to a single node with a
+  local quorum, and learn which failures it can recover from.
 briefing:
   - >-
-    Situation: It is 8:00 AM on Friday. The branch office is downsizing and must return NODE2 to
-    headquarters. That node currently hosts 120 mailboxes. In addition, the storage array has been reporting
-    errors on the quorum disk (disk 1) for weeks, and there is no budget for a replacement.
+    Situation: It is 8:00 AM on Friday. The branch office is downsizing and must return NODE2 to headquarters.
+    That node currently hosts 120 mailboxes. In addition, the storage array has been reporting errors on the
+    quorum disk (disk 1) for weeks. There is no budget for a replacement.
   - >-
-    Task: Evict NODE2 and run NODE1 as a single-node cluster. A single node does not need a shared disk for
-    arbitration, so move the quorum to its system disk.
+    Task: Evict NODE2 and run NODE1 as a single-node cluster. Move the quorum to the node's system disk. A
+    single node does not need a shared disk for arbitration.
   - >-
     Constraints: You must keep the cluster, because an Exchange Virtual Server cannot be converted to a
     standalone server. Failover will no longer be possible. If a failed component does not restart
@@ -36,13 +36,13 @@ objectives:
     hints:
       - Does the cluster still need Disk Q now that it has only one node?
       - >-
-        Only a single-node cluster can use a local quorum. Create it as you would any other resource, and
-        then designate it as the quorum resource.
+        Only a single-node cluster can use a local quorum. Create the Local Quorum resource as you would any
+        other resource, and then designate it as the cluster's quorum.
       - - In the Cluster Group, create a “Local Quorum” resource and bring it online.
-        - Open the cluster properties, and select the new resource on the “Quorum” tab.
+        - Open the cluster properties. On the “Quorum” tab, select the new resource.
         - >-
-          If the disk has already failed, start the Cluster service on NODE1 with /fixquorum and complete
-          the preceding steps. Then delete Disk Q and restart the service without the switch.
+          If the disk has already failed, start the Cluster service on NODE1 with /fixquorum and complete the
+          preceding steps. Then delete Disk Q and restart the service without /fixquorum.
   calm:
     title: Keep the Cluster Group online
     hints:
@@ -66,14 +66,15 @@ objectives:
     hints:
       - No other node can take over, so the outage continues until you restart NODE1.
       - >-
-        Both power cords are unplugged. Reconnect them as quickly as possible to the outlets listed under
-        “Names and addresses”.
+        Both power cords are unplugged. Immediately reconnect them to the outlets listed under “Names and
+        addresses”.
       - - On NODE1, connect PSU1 to OUT1 on PDU-A and PSU2 to OUT3 on UPS-A. Then press the power button.
         - Wait for Windows, the Cluster service, and EVS1 to start automatically.
 lessons:
   - >-
-    A single-node cluster can restart resources, but it cannot provide failover. It is useful for testing,
-    for preparing a larger cluster, and for applications that must run as virtual servers.
+    A single-node cluster can restart resources, but it cannot provide failover. It is useful as a test
+    environment, as the starting point for a larger cluster, or as a host for applications that require a
+    virtual server.
   - >-
     A local quorum requires no shared disk, but it supports only one node. Before you add a second node,
     move the quorum back to a shared disk.

@@ -1,18 +1,19 @@
 title: Undokumentierten Cluster prüfen
 summary: >-
-  Dieser Cluster enthält fünf von zwölf möglichen Konfigurationsfehlern. Finden Sie sie, bevor eine
-  Komponente ausfällt. Die Fehler und die Art des Ausfalls variieren.
+  Dieser Cluster enthält fünf von zwölf möglichen Konfigurationsfehlern. Finden Sie die Fehler, bevor eine
+  Komponente ausfällt. Die Fehler und die Art des Ausfalls variieren je nach Durchlauf.
 briefing:
   - >-
-    Situation: Es ist Montag, 8:30 Uhr, und Sie übernehmen einen weiteren undokumentierten Cluster. Er
-    stellt 400 Postfächer bereit und wurde unter Zeitdruck von einem Administrator aufgebaut, der das
+    Situation: Es ist Montag, 8:30 Uhr. Sie übernehmen einen weiteren undokumentierten Cluster. Der Cluster
+    stellt 400 Postfächer bereit. Er wurde unter Zeitdruck von einem Administrator aufgebaut, der das
     Unternehmen inzwischen verlassen hat.
   - >-
     Aufgabe: Finden und beheben Sie fünf Fehler in Verkabelung und Konfiguration. Noch sind keine Benutzer
     betroffen, aber jeder dieser Fehler kann bei einem Defekt zu einem Ausfall führen.
   - >-
-    Vorgaben: Um die Mittagszeit wird eine Komponente ausfallen. Die Fehler und die Art des Ausfalls
-    variieren. Wenn Sie die URL dieser Seite weitergeben, können andere dieselbe Variante spielen.
+    Vorgaben: Schließen Sie die Arbeiten ab, bevor um die Mittagszeit eine Komponente ausfällt. Die Fehler und
+    die Art des Ausfalls variieren je nach Durchlauf. Wenn Sie die URL dieser Seite weitergeben, können andere
+    dieselbe Variante spielen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
@@ -26,9 +27,9 @@ objectives:
         Die obere Leiste zeigt, wo Redundanz fehlt. Jeder Eintrag kann auf einen oder mehrere Fehler
         hinweisen.
       - >-
-        Prüfen Sie im Serverraum, ob die Knoten und das Speichersystem an zwei getrennte Stromkreise
-        angeschlossen sind und ob jeder Knoten zwei Speicherpfade hat. Kontrollieren Sie in der
-        Clusterverwaltung den Knotenstatus, Status und Rolle der Netzwerke sowie die möglichen Besitzer
+        Prüfen Sie im Serverraum, ob die Knoten und das Speichersystem jeweils an zwei getrennte Stromkreise
+        angeschlossen sind. Außerdem muss jeder Knoten zwei Speicherpfade haben. Kontrollieren Sie in der
+        Clusterverwaltung den Status der Knoten und Netzwerke, die Netzwerkrollen sowie die möglichen Besitzer
         aller EVS1-Ressourcen. Prüfen Sie zuletzt, ob auf jedem Knoten die für EVS1 erforderliche Software
         installiert ist.
       - - "{twists}"
@@ -39,8 +40,8 @@ objectives:
       - >-
         In der Ereignisanzeige sehen Sie, welche Komponente ausgefallen ist und wie der Cluster reagiert hat.
       - >-
-        Wenn EVS1 nicht online geschaltet wird, suchen Sie die fehlgeschlagene Ressource, und prüfen Sie, ob
-        der aktuelle Knoten deren Voraussetzungen erfüllt.
+        Wenn EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource. Prüfen Sie dann, ob
+        der aktuelle Knoten die Voraussetzungen für diese Ressource erfüllt.
 twists:
   no-exchange: NODE2 konnte EVS1 nicht übernehmen, weil Exchange dort nicht installiert war.
   array-feed: ARRAY1 war nur an einen Stromkreis angeschlossen.
@@ -79,7 +80,7 @@ tickets:
 tempting:
   tests-before-looking: >-
     Wenn Sie NODE1 für einen Failovertest ausschalten, können unentdeckte Fehler einen Ausfall verursachen.
-    Prüfen Sie den Cluster, bevor Sie ihn testen.
+    Prüfen Sie vor einem solchen Test die Verkabelung und die Konfiguration.
 lessons:
   - >-
     Prüfen Sie einen übernommenen Cluster anhand einer festen Checkliste. Fehlende Redundanz bleibt sonst

@@ -4,14 +4,14 @@ summary: >-
   errors and the failure vary from run to run.
 briefing:
   - >-
-    Situation: It is 8:30 AM on Monday, and you have inherited another undocumented cluster. It hosts 400
-    mailboxes and was built in a hurry by an administrator who has since left the company.
+    Situation: It is 8:30 AM on Monday. You have inherited another undocumented cluster. The cluster hosts 400
+    mailboxes. It was built in a hurry by an administrator who has since left the company.
   - >-
     Task: Find and fix five errors in the cabling and configuration. None of them affects users yet, but
     each could turn a component failure into an outage.
   - >-
-    Constraints: A component will fail around midday. The errors and the failure vary from run to run. To
-    let someone else play the same variant, send them the URL of this page.
+    Constraints: Complete your work before a component fails around midday. The errors and the failure vary
+    from run to run. To let someone else play the same variant, send them the URL of this page.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
@@ -23,10 +23,10 @@ objectives:
     hints:
       - The top bar shows where redundancy is missing. Each entry can indicate one or more errors.
       - >-
-        In the rack room, check that the nodes and the array each have two separate power feeds and that
-        each node has two storage paths. In Cluster Administrator, check the node states, the network states
-        and roles, and the possible owners of every EVS1 resource. Finally, verify that each node has the
-        software that EVS1 requires.
+        In the rack room, verify that the nodes and the array are each connected to two separate power feeds.
+        Each node must also have two storage paths. In Cluster Administrator, check the node states, the
+        network states and roles, and the possible owners of every EVS1 resource. Finally, verify that each
+        node has the software that EVS1 requires.
       - - "{twists}"
   survive:
     title: Survive the next failure
@@ -34,8 +34,8 @@ objectives:
       - If you have fixed all five errors, no further action is required. Wait for the failure.
       - Event Viewer shows which component failed and how the cluster responded.
       - >-
-        If EVS1 does not come online, find the failed resource and check whether the current node meets its
-        requirements.
+        If EVS1 does not come online, identify the failed resource. Then check whether the current node meets
+        that resource's requirements.
 twists:
   no-exchange: Exchange was not installed on NODE2, so that node could not host EVS1.
   array-feed: ARRAY1 was connected to only one power feed.
@@ -75,7 +75,7 @@ tempting:
     cluster before you test it.
 lessons:
   - >-
-    When you take over a cluster, inspect it with a standard checklist. Missing redundancy often goes
+    When you take over a cluster, use a standard checklist to audit it. Missing redundancy often goes
     unnoticed until a component fails.
   - >-
     A redundant cluster needs two power feeds, two storage paths, two heartbeat networks, and two nodes that

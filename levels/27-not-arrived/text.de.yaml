@@ -26,12 +26,12 @@ objectives:
     title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
       - >-
-        Die Clusterverwaltung zeigt, welche Ressource fehlgeschlagen ist. Die Ursache finden Sie im
-        Systemprotokoll des betroffenen Knotens.
+        In der Clusterverwaltung sehen Sie, bei welcher Ressource ein Fehler aufgetreten ist. Die Ursache
+        finden Sie im Systemprotokoll des betroffenen Knotens.
       - >-
         Prüfen Sie in der Clusterverwaltung auf NODE2 die EVS1-Ressourcen in der Reihenfolge ihrer
         Abhängigkeiten: IP-Adresse, Netzwerkname, Datenträger und Exchange. Lesen Sie die ClusSvc-Ereignisse
-        zur ersten fehlgeschlagenen Ressource. Betrifft das Problem nur diesen Knoten oder beide?
+        zur ersten ausgefallenen Ressource. Betrifft das Problem nur diesen Knoten oder beide?
       - - "{twists}"
         - >-
           Beheben Sie die Ursache, und schalten Sie EVS1 online. Wenn Sie eine IP-Adresse oder einen
@@ -49,20 +49,22 @@ objectives:
         - >-
           Wenn NODE1 ausgeschaltet ist, stellen Sie sicher, dass PSU1 an PDU-A und PSU2 an UPS-A
           angeschlossen ist. Drücken Sie dann den Netzschalter.
-        - Wenn nur der Clusterdienst beendet ist, starten Sie ihn in der Clusterverwaltung.
+        - >-
+          Wenn Windows läuft, aber der Clusterdienst beendet ist, starten Sie den Dienst in der
+          Clusterverwaltung.
 twists:
   address: >-
     Ein anderer Computer verwendete die Adresse 10.1.0.31. Die Ressource EVS1 IP Address benötigte daher
     eine freie Adresse.
   registration: >-
-    EVS1 Network Name schlug fehl, weil der DNS-Server Registrierungen ablehnte. Ohne die Option
-    „DNS-Registrierung muss erfolgreich sein“ lässt sich die Ressource online schalten.
+    EVS1 Network Name fiel aus, weil der DNS-Server Registrierungen ablehnte. Wenn Sie „DNS-Registrierung muss
+    erfolgreich sein“ deaktivieren, lässt sich die Ressource online schalten.
   clock: >-
     Die Uhr von NODE2 ging 25 Minuten nach, sodass die Kerberos-Authentifizierung für den Netzwerknamen
     fehlschlug. Die Uhrzeit musste mit der Domäne synchronisiert werden.
   right: >-
-    Auf NODE2 fehlte svc-cluster das Benutzerrecht „Einsetzen als Teil des Betriebssystems“. Nach der
-    Zuweisung muss der Clusterdienst neu gestartet werden.
+    Auf NODE2 fehlte dem Konto svc-cluster das Benutzerrecht „Einsetzen als Teil des Betriebssystems“. Nachdem
+    Sie das Recht zugewiesen haben, müssen Sie den Clusterdienst neu starten.
   resolver: >-
     NODE2 fand keinen Domänencontroller, weil die falsche DNS-Serveradresse 10.1.0.11 eingetragen war.
   hidden-disk: >-
@@ -77,8 +79,8 @@ twists:
   stopped: Der Clusterdienst auf NODE1 war beendet.
 tempting:
   restarts-the-other-node: >-
-    Ein Neustart von NODE2 behebt die Ursache nicht. Die Gruppe schlägt aus demselben Grund erneut fehl, und
-    Sie müssen die Protokolle trotzdem auswerten.
+    Ein Neustart von NODE2 behebt die Ursache nicht. Die Gruppe fällt aus demselben Grund erneut aus. Sie
+    müssen die Protokolle also ohnehin auswerten.
 lessons:
   - >-
     Ein erfolgreicher Test vor vier Tagen garantiert nicht, dass das Failover heute funktioniert. Testen Sie
@@ -87,5 +89,5 @@ lessons:
     Ein Neustart zeigt nur, ob ein Problem weiterhin besteht, klärt aber nicht die Ursache. Außerdem steht
     der letzte funktionierende Knoten währenddessen nicht für die Diagnose zur Verfügung.
   - >-
-    Untersuchen Sie eine fehlgeschlagene Gruppe in der Reihenfolge ihrer Abhängigkeiten. Die erste
-    fehlgeschlagene Ressource blockiert alle Ressourcen, die von ihr abhängen.
+    Prüfen Sie die Ressourcen einer ausgefallenen Gruppe in der Reihenfolge ihrer Abhängigkeiten. Wenn eine
+    Ressource ausfällt, lassen sich auch die von ihr abhängigen Ressourcen nicht online schalten.

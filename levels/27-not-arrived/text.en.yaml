@@ -5,7 +5,7 @@ briefing:
   - >-
     Situation: At 7:40 AM on Tuesday, the receptionist calls: “No one can get to their email. It’s been down
     since I got here, at least 15 minutes ago. Everything was fine yesterday.” The cluster has been running
-    for weeks, and a test move of EVS1 to NODE2 and back succeeded four days ago.
+    for weeks. Four days ago, EVS1 was successfully moved to NODE2 and back as a test.
   - "Task: Restore mailbox access for all 400 users, and then restore redundancy."
   - >-
     Constraints: Investigate before you make changes. A colleague has already asked, “Why don’t we just
@@ -21,29 +21,32 @@ objectives:
     title: Restore mailbox access for all users
     hints:
       - >-
-        Cluster Administrator shows which resource failed. To find out why, check the System log on the node
-        that tried to bring it online.
+        Cluster Administrator shows which resource failed. To identify the cause, check the System log on the
+        node where the resource failed.
       - >-
         In Cluster Administrator on NODE2, check the EVS1 resources in dependency order: IP address, network
         name, disk, and Exchange. Read the ClusSvc events for the first failed resource. Is the problem
         specific to this node, or would it affect both nodes?
       - - "{twists}"
         - >-
-          Fix the cause, and then bring EVS1 online. To change an IP address or network name, take the group
-          offline first.
+          Correct the problem, and then bring EVS1 online. To change an IP address or network name, take the
+          group offline first.
   redundancy:
     title: Restore redundancy
     hints:
       - Check whether both nodes are up.
       - >-
-        In the rack room, check whether NODE1 has power and is responding. If so, check its Cluster service.
+        In the rack room, check whether NODE1 has power and is responding. If it is responding, check whether
+        the Cluster service is running.
       - - >-
-          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          If Windows has stopped responding, press and hold the power button until the server turns off. Then
           press the button again.
         - >-
-          If NODE1 is off, make sure that PSU1 is connected to PDU-A and PSU2 to UPS-A, and then press the
-          power button.
-        - If only the Cluster service is stopped, start it in Cluster Administrator.
+          If NODE1 is off, make sure that PSU1 is connected to PDU-A and PSU2 to UPS-A. Then press the power
+          button.
+        - >-
+          If Windows is running but the Cluster service is stopped, use Cluster Administrator to start the
+          service.
 twists:
   address: >-
     Another computer was using 10.1.0.31, so the EVS1 IP Address resource needed a different address.
@@ -70,8 +73,8 @@ twists:
   stopped: The Cluster service was stopped on NODE1.
 tempting:
   restarts-the-other-node: >-
-    Restarting NODE2 does not fix the cause. The group fails again for the same reason, and you still have
-    to read the logs.
+    Restarting NODE2 does not fix the underlying problem. The group fails again for the same reason, so you
+    still need to check the logs.
 lessons:
   - >-
     A successful test four days ago does not guarantee that failover works today. Test regularly so that you
@@ -80,5 +83,5 @@ lessons:
     A restart shows whether a problem persists, but it does not reveal the cause. While the only working
     node restarts, you cannot use it for troubleshooting.
   - >-
-    Troubleshoot a failed group from the bottom of the dependency tree. The first resource that fails
-    prevents all its dependent resources from coming online.
+    To troubleshoot a failed group, start at the bottom of the dependency tree. When a resource fails, none of
+    the resources that depend on it can come online.

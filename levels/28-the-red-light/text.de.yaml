@@ -1,17 +1,16 @@
 title: Knoten fehlt nach Neustart
 summary: >-
   Exchange läuft, aber ein Knoten ist dem Cluster nach einem Neustart nicht wieder beigetreten. Beheben Sie
-  den Fehler, bevor der andere ausfällt. Die Ursache variiert je nach Durchlauf.
+  den Fehler, bevor der andere Knoten ausfällt. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
     Situation: Es ist Montag, 9:10 Uhr. NODE2 hat am Sonntagabend die monatlichen Updates erhalten und wurde
-    neu gestartet. NODE1 stellt alle 400 Postfächer bereit und sollte heute aktualisiert werden. Ihr Chef
-    kommt vorbei: „Die Statusanzeige am Empfang steht seit Sonntag auf Rot. Die E-Mails kommen an, also kann
-    es nichts Ernstes sein. Vielleicht passen die Server nicht mehr zusammen. Starten Sie den anderen doch
-    auch neu, dann sind beide auf demselben Stand.“
+    neu gestartet. NODE1 stellt alle 400 Postfächer bereit. Die Updates für diesen Knoten sind für heute
+    geplant. Ihr Chef kommt vorbei: „Die Statusanzeige am Empfang steht seit Sonntag auf Rot. Die E-Mails
+    kommen an, also kann es nichts Ernstes sein. Vielleicht laufen die Server einfach nicht mehr synchron.
+    Starten Sie den anderen doch auch neu, dann sind beide auf demselben Stand.“
   - "Aufgabe: Ermitteln Sie die Ursache des Alarms, und stellen Sie die Redundanz wieder her."
-  - >-
-    Vorgaben: Ihr Chef erwartet, dass die Anzeige wieder grün ist, wenn um 10:00 Uhr die Prüfer kommen.
+  - "Vorgaben: Beheben Sie die Störung, bevor um 10:00 Uhr die Prüfer eintreffen."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
@@ -23,16 +22,17 @@ objectives:
     title: Redundanz wiederherstellen
     hints:
       - >-
-        Windows läuft auf NODE2. Suchen Sie im Systemprotokoll nach Ereignissen, die seit dem Neustart zum
-        Clusterdienst aufgezeichnet wurden.
+        Windows läuft auf NODE2. Prüfen Sie im Systemprotokoll die Ereignisse des Clusterdiensts seit dem
+        Neustart.
       - >-
-        Der Clusterdienst muss sich beim Start an der Domäne anmelden. Prüfen Sie nacheinander die
-        Erreichbarkeit des Domänencontrollers, die Uhrzeit, das Kennwort und die lokalen Rechte des Kontos.
-        NODE1 ist nicht betroffen, weil der Dienst dort schon seit Wochen angemeldet ist.
+        Der Clusterdienst muss sich beim Start an der Domäne anmelden. Prüfen Sie zuerst, ob der
+        Domänencontroller erreichbar ist und die Uhrzeit stimmt. Kontrollieren Sie dann das Kennwort und die
+        lokalen Rechte des Kontos. NODE1 ist nicht betroffen, weil der Dienst dort schon seit Wochen
+        angemeldet ist.
       - - "{twists}"
         - >-
           Wenn das Kennwort nur in Active Directory geändert wurde, führen Sie auf NODE1 den Befehl cluster
-          /changepassword:NEU,ALT aus, um es auf allen Knoten zu aktualisieren.
+          /changepassword:NEU,ALT aus. Der Befehl aktualisiert das Kennwort auf allen Knoten.
         - Starten Sie den Clusterdienst auf NODE2, nachdem Sie die Ursache behoben haben.
   survive:
     title: Nächsten Ausfall überstehen
@@ -40,8 +40,8 @@ objectives:
       - Wenn beide Knoten in Betrieb sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
       - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
       - >-
-        Wenn EVS1 offline bleibt, prüfen Sie in der Clusterverwaltung den Status von NODE2, und starten Sie
-        dort bei Bedarf den Clusterdienst.
+        Wenn EVS1 offline bleibt, prüfen Sie in der Clusterverwaltung den Status von NODE2. Starten Sie bei
+        Bedarf den Clusterdienst auf diesem Knoten.
 twists:
   password: >-
     Das Kennwort von svc-cluster war nur in Active Directory geändert worden. Nach einem Neustart konnte
@@ -63,15 +63,15 @@ twists:
   adapter: Auf NODE1 fiel der Adapter für das öffentliche Netzwerk aus.
 tempting:
   restarts-the-healthy-one: >-
-    Ein Neustart von NODE1 behebt den Fehler auf NODE2 nicht. Da NODE1 der einzige funktionierende Knoten
-    ist, verlieren alle Benutzer den Postfachzugriff.
+    Ein Neustart von NODE1 behebt den Fehler auf NODE2 nicht. Da NODE1 der einzige funktionierende Knoten ist,
+    verlieren während des Neustarts alle Benutzer den Postfachzugriff.
 lessons:
   - >-
     Ein Dienst meldet sich nur beim Start an. Anmeldeprobleme bleiben daher oft bis zum nächsten Neustart
     unbemerkt. Starten Sie den zweiten Knoten erst neu, wenn der erste dem Cluster wieder beigetreten ist.
   - >-
-    Starten Sie während der Fehlersuche nicht den letzten funktionierenden Knoten neu. Wenn er dasselbe
-    Problem hat, startet der Clusterdienst danach auf keinem Knoten mehr.
+    Starten Sie während der Fehlersuche nicht den letzten funktionierenden Knoten neu. Wenn dort dasselbe
+    Problem vorliegt, startet der Clusterdienst danach auf keinem Knoten mehr.
   - >-
-    Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Mit
-    cluster /changepassword ändern Sie es überall gleichzeitig.
+    Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Mit cluster
+    /changepassword ändern Sie das Kennwort an allen Speicherorten gleichzeitig.

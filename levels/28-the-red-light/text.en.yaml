@@ -1,15 +1,15 @@
 title: A node is down after a restart
 summary: >-
-  Email is working, but one node has not rejoined the cluster since it was restarted. Fix it before the
-  other node fails. The cause varies from run to run.
+  Email is working, but one node did not rejoin the cluster after a restart. Fix the problem before the other
+  node fails. The cause varies from run to run.
 briefing:
   - >-
     Situation: It is 9:10 AM on Monday. NODE2 received its monthly updates and was restarted on Sunday
-    evening. NODE1 hosts all 400 mailboxes and is due for its updates today. Your manager stops by: “The
+    evening. NODE1 hosts all 400 mailboxes. It is scheduled to be updated today. Your manager stops by: “The
     status display at reception has been showing a red light since Sunday. Email works, so it can’t be
     serious. Maybe the servers are just out of sync. Restart the other one too, and they’ll match again.”
   - "Task: Find the cause of the alert and restore redundancy."
-  - "Constraints: Your manager wants the alert cleared before the auditors arrive at 10:00 AM."
+  - "Constraints: Resolve the alert before the auditors arrive at 10:00 AM."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
@@ -22,22 +22,22 @@ objectives:
     hints:
       - Windows is running on NODE2. Check its System log for Cluster service events since the restart.
       - >-
-        The Cluster service must log on to the domain when it starts. First verify that the domain
-        controller is reachable and that the clocks are synchronized. Then check the account’s password and
-        local rights. NODE1 is unaffected because its service logged on weeks ago.
+        The Cluster service must log on to the domain when it starts. First verify that the domain controller
+        is reachable and that the clocks are synchronized. Then check the account’s password and local rights.
+        NODE1 is unaffected because its Cluster service logged on weeks ago and has not been restarted since.
       - - "{twists}"
         - >-
-          If the password was changed only in Active Directory, run cluster /changepassword:NEW,OLD at a
-          command prompt on NODE1 to update all nodes.
-        - After you fix the cause, start the Cluster service on NODE2.
+          If the password was changed only in Active Directory, open a command prompt on NODE1. Run cluster
+          /changepassword:NEW,OLD to update the password on all nodes.
+        - After you correct the problem, start the Cluster service on NODE2.
   survive:
     title: Survive the next failure
     hints:
       - If both nodes are up, no further action is required. Wait for the failure.
-      - Open Event Viewer on the surviving node to see how the cluster responded.
+      - On the surviving node, open Event Viewer to see how the cluster responded.
       - >-
-        If EVS1 stays offline, check the state of NODE2 in Cluster Administrator, and start its Cluster
-        service if necessary.
+        If EVS1 stays offline, open Cluster Administrator and check the state of NODE2. If necessary, start
+        the Cluster service on that node.
 twists:
   password: >-
     The svc-cluster password had been changed only in Active Directory, so the Cluster service could not log
@@ -69,4 +69,4 @@ lessons:
     will be able to start the Cluster service.
   - >-
     The Cluster service account password is stored in Active Directory and on every node. Use cluster
-    /changepassword to update it everywhere in one step.
+    /changepassword to update the password in all these locations in one step.

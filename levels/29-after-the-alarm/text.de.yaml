@@ -11,7 +11,7 @@ briefing:
   - >-
     Aufgabe: Ermitteln Sie, warum der Cluster nicht startet. Stellen Sie zuerst den Postfachzugriff und
     danach die Redundanz wieder her.
-  - "Vorgaben: Die Zeit drängt, denn die 300 Benutzer der Frühschicht warten bereits auf ihre E-Mails."
+  - "Vorgaben: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits auf ihre E-Mails."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q" }
@@ -32,11 +32,11 @@ objectives:
         Ursache ist entweder ein ausgeschaltetes Gerät oder ein Problem auf dem Quorumdatenträger.
       - - "{twists}"
         - >-
-          Schalten Sie alle noch ausgeschalteten Geräte ein. Wenn der Clusterdienst nicht automatisch
-          startet, starten Sie ihn auf beiden Knoten.
+          Schalten Sie alle Geräte ein, die noch nicht in Betrieb sind. Wenn der Clusterdienst danach nicht
+          automatisch ausgeführt wird, starten Sie ihn auf beiden Knoten manuell.
         - >-
-          Wenn das Quorumprotokoll beschädigt ist oder fehlt, starten Sie den Clusterdienst nur auf NODE1
-          mit dem Parameter /resetquorumlog.
+          Wenn das Quorumprotokoll beschädigt ist oder fehlt, starten Sie den Clusterdienst auf NODE1 mit
+          /resetquorumlog. Verwenden Sie diesen Parameter nicht auf NODE2.
         - >-
           Wenn der Quorumdatenträger voll ist, starten Sie den Dienst mit /fixquorum. Schalten Sie Disk R
           online, und legen Sie diesen Datenträger in den Clustereigenschaften als Quorumressource fest.
@@ -71,15 +71,15 @@ twists:
   array: ARRAY1 war noch ausgeschaltet, sodass der Quorumdatenträger nicht verfügbar war.
 tempting:
   restarts-everything: >-
-    Wenn Sie beide Knoten zweimal aus- und einschalten, verlängern Sie nur den Ausfall. Die Ursache liegt
-    nicht bei den Knoten, daher scheitert jeder Start an derselben Stelle.
+    Wiederholtes Aus- und Einschalten der Knoten verlängert den Ausfall nur. Die Ursache liegt nicht bei den
+    Knoten, daher scheitert jeder Start an derselben Stelle.
 lessons:
   - >-
-    Starten Sie nach einem Stromausfall zuerst die Netzwerkgeräte und den Domänencontroller, dann das
-    Speichersystem und zuletzt nacheinander die Knoten.
+    Starten Sie nach einem Stromausfall zuerst die Netzwerkgeräte und den Domänencontroller. Schalten Sie dann
+    das Speichersystem ein. Starten Sie zuletzt die Knoten nacheinander.
   - >-
     Um einen Cluster zu bilden, muss sich der Clusterdienst anmelden, den Quorumdatenträger übernehmen und
     das Quorumprotokoll lesen. Ermitteln Sie anhand der Protokolle den ersten Schritt, der fehlschlägt.
   - >-
-    Mit /resetquorumlog wird ein neues Quorumprotokoll erstellt, mit /fixquorum startet der Dienst ohne
-    Quorumdatenträger. Die beiden Parameter sind nicht austauschbar.
+    Mit /resetquorumlog wird ein neues Quorumprotokoll erstellt. Mit /fixquorum startet der Dienst dagegen
+    ohne Quorumdatenträger. Die beiden Parameter sind nicht austauschbar.

@@ -1,7 +1,7 @@
 title: Cluster down after a power outage
 summary: >-
-  A fire alarm cut power to the server room. Both nodes are running again, but neither can form the cluster.
-  The cause varies from run to run.
+  Power to the server room was cut during a fire alarm. Both nodes are running again, but neither can form the
+  cluster. The cause varies from run to run.
 briefing:
   - >-
     Situation: At 6:50 AM on Wednesday, the night guard calls: “We had a false fire alarm at six, and it
@@ -33,18 +33,18 @@ objectives:
           Turn on any device that is still off. If the Cluster service does not restart automatically, start
           it on both nodes.
         - >-
-          If the quorum log is corrupted or missing, start the Cluster service with the /resetquorumlog
-          parameter on NODE1 only.
+          If the quorum log is corrupted or missing, start the Cluster service on NODE1 with /resetquorumlog.
+          Do not use this parameter on NODE2.
         - >-
-          If the quorum disk is full, start the service with /fixquorum. Bring Disk R online and select it
-          as the quorum resource in the cluster properties. Then restart the service without parameters.
+          If the quorum disk is full, start the service with /fixquorum. Bring Disk R online. In the cluster
+          properties, select Disk R as the quorum resource. Then restart the service without parameters.
   redundancy:
     title: Restore redundancy
     hints:
       - The top bar shows where redundancy is missing.
       - >-
-        Check the cables on NODE1, NODE2, and ARRAY1. Then check the state of both nodes in Cluster
-        Administrator.
+        Check the cables on NODE1, NODE2, and ARRAY1. Then, in Cluster Administrator, check the state of both
+        nodes.
       - - "{twists}"
         - Reconnect any unplugged cables. If a node is paused, resume it.
 twists:
@@ -63,12 +63,12 @@ twists:
   array: ARRAY1 was still turned off, so the quorum disk was unavailable.
 tempting:
   restarts-everything: >-
-    Power-cycling both nodes twice only prolongs the outage. The problem is not on the nodes, so startup
+    Repeatedly power-cycling both nodes only prolongs the outage. The problem is not on the nodes, so startup
     fails at the same step every time.
 lessons:
   - >-
-    After a power outage, start the network devices and the domain controller first, then the storage, and
-    finally the nodes, one at a time.
+    After a power outage, start the network devices and the domain controller first. Next, turn on the storage
+    array. Finally, start the nodes one at a time.
   - >-
     To form a cluster, the Cluster service must log on, take ownership of the quorum disk, and read the
     quorum log. Use the logs to find the first step that fails.

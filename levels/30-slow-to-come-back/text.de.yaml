@@ -1,6 +1,6 @@
 title: Wiederherstellung verzögert sich
 summary: >-
-  Mitten am Arbeitstag fällt Exchange aus. Sechs mögliche Ursachen führen zu ähnlichen Symptomen.
+  Exchange fällt während der Geschäftszeiten aus. Sechs mögliche Ursachen führen zu ähnlichen Symptomen.
   Entscheiden Sie, ob Sie eingreifen oder die automatische Wiederherstellung abwarten.
 briefing:
   - >-
@@ -8,11 +8,11 @@ briefing:
     ohne Unterbrechung. Die Geschäftsführerin ruft an: „Ich verschicke gleich das größte Angebot des Jahres.
     Da darf nichts ausfallen. Falls doch, starten Sie den Server sofort neu. Ist das klar?“
   - >-
-    Aufgabe: Halten Sie einen Ausfall so kurz wie möglich, und stellen Sie sicher, dass der Cluster auch
+    Aufgabe: Halten Sie die Ausfallzeit so gering wie möglich. Stellen Sie außerdem sicher, dass der Cluster
     eine weitere Störung übersteht.
   - >-
-    Vorgaben: Prüfen Sie vor jedem Eingriff, ob bereits eine automatische Wiederherstellung läuft, und
-    entscheiden Sie, wie lange Sie darauf warten.
+    Vorgaben: Prüfen Sie vor jedem Eingriff, ob bereits eine automatische Wiederherstellung läuft. Entscheiden
+    Sie dann, wie lange Sie abwarten können.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1, Datenträger S" }
@@ -25,12 +25,12 @@ objectives:
         Clusterverwaltung, ohne etwas zu ändern.
       - >-
         Der Status „Online ausstehend“ ist kein Fehler. Nach einem Absturz spielt der Informationsspeicher
-        zuerst seine Transaktionsprotokolle ein und meldet dies im Anwendungsprotokoll. Eine fehlgeschlagene
-        Ressource startet der Cluster innerhalb von 15 Minuten bis zu dreimal automatisch neu.
+        zuerst seine Transaktionsprotokolle ein. Dieser Vorgang wird im Anwendungsprotokoll aufgezeichnet. Der
+        Cluster startet eine ausgefallene Ressource innerhalb von 15 Minuten bis zu dreimal automatisch neu.
       - - Greifen Sie nicht ein. Der Cluster behebt diese Störung automatisch.
         - >-
-          Rechnen Sie mit bis zu 13 Minuten. Nach einem Neustart des Servers beginnt die Wiederherstellung
-          von vorn.
+          Die Wiederherstellung kann bis zu 13 Minuten dauern. Nach einem Neustart des Servers beginnt die
+          Wiederherstellung von vorn.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -49,11 +49,11 @@ objectives:
       - >-
         Suchen Sie im Systemprotokoll von NODE2 nach dem Ereignis 1135 und den anschließenden Ereignissen
         zum Failover der Gruppen.
-      - Wenn EVS1 offline bleibt, prüfen Sie, welche Ressource auf welchem Knoten fehlgeschlagen ist.
+      - Wenn EVS1 offline bleibt, prüfen Sie, welche Ressource auf welchem Knoten ausgefallen ist.
 twists:
   store-hangs: >-
-    Der Informationsspeicher reagierte nicht mehr. Nach drei Minuten stufte der Cluster ihn als
-    fehlgeschlagen ein und startete ihn neu.
+    Der Informationsspeicher reagierte nicht mehr. Nach drei Minuten stufte der Cluster die Ressource als
+    ausgefallen ein und startete sie neu.
   store-ends: Der Informationsspeicher stürzte ab und wurde sofort neu gestartet.
   store-replays: >-
     Der Informationsspeicher stürzte ab und musste beim Neustart zwölf Minuten lang Transaktionsprotokolle
@@ -65,7 +65,7 @@ twists:
     Der Ressourcenmonitor des aktiven Knotens stürzte ab. Dadurch fielen alle von ihm überwachten Ressourcen
     aus.
   service-hangs: >-
-    Der Clusterdienst auf dem aktiven Knoten reagierte nicht mehr und wurde schließlich beendet und neu
+    Der Clusterdienst auf dem aktiven Knoten reagierte nicht mehr. Er wurde schließlich beendet und neu
     gestartet.
   paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
   stopped: Der Clusterdienst auf NODE2 war beendet.
@@ -77,11 +77,12 @@ tempting:
     übernehmen, und die Wiederherstellung des Informationsspeichers beginnt von vorn.
 lessons:
   - >-
-    Prüfen Sie vor einem Eingriff, ob die Wiederherstellung bereits läuft. Ein ausstehender Status ist
-    vorübergehend, und eine unterbrochene Wiederherstellung beginnt von vorn.
+    Prüfen Sie vor einem Eingriff, ob die Wiederherstellung bereits läuft. Ein Status wie „Online ausstehend“
+    ist vorübergehend. Wenn Sie die Wiederherstellung unterbrechen, beginnt sie von vorn.
   - >-
     Prüfen Sie auch nach einer automatischen Wiederherstellung, ob der passive Knoten die Gruppe hätte
     übernehmen können.
   - >-
-    Wenn Benutzer auf einen Neustart drängen, nennen Sie ihnen stattdessen die voraussichtliche Dauer.
-    Erklären Sie zum Beispiel, dass der Server Protokolle einspielt und in 13 Minuten wieder verfügbar ist.
+    Wenn Benutzer auf einen Neustart drängen, teilen Sie ihnen mit, wie lange die Wiederherstellung
+    voraussichtlich noch dauert. Erklären Sie zum Beispiel, dass der Server Protokolle einspielt und in 13
+    Minuten wieder verfügbar ist.

@@ -12,7 +12,9 @@ briefing:
   - >-
     Aufgabe: Stellen Sie den Postfachzugriff im zweiten Stock wieder her, und sorgen Sie danach für
     vollständige Redundanz.
-  - "Vorgaben: Auch jede Unterbrechung im ersten Stock zählt als Ausfallzeit."
+  - >-
+    Vorgaben: Der Postfachzugriff im ersten Stock muss erhalten bleiben. Auch dort zählt jede Unterbrechung
+    als Ausfallzeit.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: EVS1, value: "Erster Stock, 10.1.0.31, Datenträger S, auf NODE1" }
@@ -26,10 +28,11 @@ objectives:
         Prüfen Sie in der Clusterverwaltung, ob EVS2 online ist. Ist das der Fall, prüfen Sie im
         Exchange-System-Manager, ob die Postfachspeicher bereitgestellt sind.
       - >-
-        Wenn eine EVS2-Ressource fehlgeschlagen ist, finden Sie die Ursache im Systemprotokoll. Wurde sie
-        manuell offline geschaltet, wird kein Fehler protokolliert, aber cluster.log auf NODE2 enthält den
-        Zeitpunkt. Wenn alle Ressourcen online sind, suchen Sie nach einem nicht bereitgestellten Speicher,
-        und ermitteln Sie die Ursache im Anwendungsprotokoll.
+        Wenn eine EVS2-Ressource ausgefallen ist, finden Sie die Ursache im Systemprotokoll. Wurde die
+        Ressource manuell offline geschaltet, wird kein Fehler protokolliert. Den Zeitpunkt des Eingriffs
+        finden Sie jedoch in der Datei cluster.log auf NODE2. Wenn alle Ressourcen online sind, suchen Sie
+        nach einem nicht bereitgestellten Postfachspeicher. Die Ursache finden Sie dann im
+        Anwendungsprotokoll.
       - - "{twists}"
         - >-
           Wenn das Protokolllaufwerk voll ist, hilft es nicht, die Gruppe zu verschieben. Öffnen Sie im
@@ -66,11 +69,11 @@ twists:
     Ein Administrator hatte den Informationsspeicher von EVS2 offline geschaltet und vergessen, ihn wieder
     online zu schalten.
   not-restarted: >-
-    Der Informationsspeicher von EVS2 stürzte ab, nachdem ein Kollege den automatischen Neustart der
-    Ressource deaktiviert hatte.
+    Der Informationsspeicher von EVS2 stürzte ab. Er blieb außer Betrieb, weil ein Kollege den automatischen
+    Neustart der Ressource deaktiviert hatte.
   address: >-
-    Ein anderer Computer verwendete die Adresse 10.1.0.32. Die Ressource EVS2 IP Address schlug daher auf
-    beiden Knoten fehl.
+    Ein anderer Computer verwendete die Adresse 10.1.0.32. Die Ressource EVS2 IP Address ließ sich daher auf
+    keinem Knoten online schalten.
 tempting:
   moves-the-group: >-
     Wenn Sie EVS2 auf den anderen Knoten und zurück verschieben, bleibt die Ursache bestehen. Datenträger,
@@ -80,8 +83,8 @@ lessons:
     Der Cluster überwacht Ressourcen, aber keine Postfächer. Der Postfachzugriff kann daher auch dann
     gestört sein, wenn alle Ressourcen online sind.
   - >-
-    Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Platzmangel und Datenfehler lassen sich
-    daher nicht durch Verschieben beheben.
+    Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Speicherplatzmangel und Datenfehler lassen
+    sich daher nicht durch Verschieben der Gruppe beheben.
   - >-
     Ermitteln Sie zuerst den Umfang eines Ausfalls. Durch den Vergleich betroffener und nicht betroffener
     Benutzer lässt sich die Ursache oft schneller eingrenzen als mit Protokollen.

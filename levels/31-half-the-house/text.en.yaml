@@ -1,7 +1,7 @@
 title: Email is down on one floor
 summary: >-
-  Users on the second floor cannot open their mailboxes, but the first floor is unaffected and all servers
-  are running. The cause varies from run to run.
+  Users on the second floor cannot open their mailboxes, even though all servers are running. The first floor
+  is unaffected. The cause varies from run to run.
 briefing:
   - >-
     Situation: At 8:20 AM on Friday, Accounting calls from the second floor: “None of us have been able to
@@ -11,7 +11,7 @@ briefing:
   - >-
     Task: Restore mailbox access for the second floor, and then make sure that the cluster is fully
     redundant.
-  - "Constraints: Any interruption on the first floor also counts as downtime."
+  - "Constraints: Keep email available on the first floor. Any interruption there also counts as downtime."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: EVS1, value: "First floor, 10.1.0.31, disk S, on NODE1" }
@@ -25,9 +25,9 @@ objectives:
         In Cluster Administrator, check whether EVS2 is online. If it is, use Exchange System Manager to
         check whether its stores are mounted.
       - >-
-        If an EVS2 resource has failed, the System log shows why. If an administrator took it offline, no
-        error is logged, but cluster.log on NODE2 shows when it happened. If all resources are online, look
-        for a dismounted store and check the Application log for the cause.
+        If an EVS2 resource has failed, the System log shows why. If an administrator took the resource
+        offline, no error is logged. However, cluster.log on NODE2 records the time of the change. If all
+        resources are online, look for a dismounted store and check the Application log for the cause.
       - - "{twists}"
         - >-
           If the log drive is full, moving the group does not help. In Exchange System Manager, open the
@@ -56,7 +56,8 @@ twists:
   offline: >-
     An administrator had taken the EVS2 Information Store offline and forgotten to bring it back online.
   not-restarted: >-
-    The EVS2 Information Store crashed after a colleague had disabled automatic restart for the resource.
+    The EVS2 Information Store crashed. It was not restarted, because a colleague had disabled automatic
+    restart for the resource.
   address: >-
     Another computer was using 10.1.0.32, so the EVS2 IP Address resource failed on both nodes.
 tempting:

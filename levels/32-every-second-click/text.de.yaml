@@ -11,8 +11,8 @@ briefing:
     Aufgabe: Stellen Sie Outlook Web Access für die 200 Benutzer wieder her, die über WEB1 und WEB2 auf
     mail.corp.example zugreifen. Sorgen Sie danach für vollständige Redundanz.
   - >-
-    Vorgaben: Die 200 Outlook-Benutzer sind nicht betroffen. Wenn Sie deren Zugriff unterbrechen, zählt auch
-    das als Ausfallzeit.
+    Vorgaben: Die 200 nicht betroffenen Outlook-Benutzer müssen weiterarbeiten können. Wenn Sie deren Zugriff
+    unterbrechen, zählt auch das als Ausfallzeit.
 plan:
   - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Hosts WEB1 und WEB2" }
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2, EVS1 auf NODE1" }
@@ -22,17 +22,17 @@ objectives:
     title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
       - >-
-        Wenn die Hälfte der Benutzer von Outlook Web Access betroffen ist, liegt es vermutlich an einem
-        Front-End-Server. Sind alle betroffen, prüfen Sie die Komponenten, auf die beide Server angewiesen
-        sind.
+        Wenn die Hälfte der Benutzer von Outlook Web Access betroffen ist, ist vermutlich einer der beiden
+        Front-End-Server gestört. Sind alle betroffen, prüfen Sie die Komponenten, auf die beide Server
+        angewiesen sind.
       - >-
         Der Netzwerklastenausgleich (NLB) erkennt nicht, ob ein Webdienst reagiert. Prüfen Sie daher die
         Systemprotokolle von WEB1 und WEB2. Kontrollieren Sie außerdem, ob beide Hosts den Status
         „Zusammengeführt“ haben und die HTTP-Ressource von EVS1 online ist.
       - - "{twists}"
         - >-
-          Wenn ein Webdienst nicht reagiert, beenden Sie seinen Host im Netzwerklastenausgleich-Manager,
-          damit der andere Host die Clients übernimmt. Starten Sie dann den betroffenen Server neu.
+          Wenn ein Webdienst nicht reagiert, beenden Sie im Netzwerklastenausgleich-Manager den betroffenen
+          Host. Der andere Host übernimmt daraufhin die Clients. Starten Sie dann den betroffenen Server neu.
         - >-
           Starten Sie andernfalls alle beendeten Hosts, und schalten Sie die HTTP-Ressource online. Da EVS1
           kein Zertifikat hat, darf der virtuelle HTTP-Server kein SSL erfordern.
@@ -63,7 +63,8 @@ twists:
   both-stopped: Ein Administrator hatte NLB auf beiden Hosts beendet und nicht wieder gestartet.
   instance-offline: Ein Administrator hatte die HTTP-Ressource von EVS1 offline geschaltet.
   not-restarted: >-
-    Die HTTP-Ressource von EVS1 fiel aus, nachdem ein Kollege ihren automatischen Neustart deaktiviert hatte.
+    Die HTTP-Ressource von EVS1 fiel aus. Sie blieb außer Betrieb, weil ein Kollege den automatischen Neustart
+    deaktiviert hatte.
   certificate: >-
     Der virtuelle HTTP-Server von EVS1 erforderte SSL, obwohl kein Zertifikat installiert war.
 tempting:
@@ -73,7 +74,7 @@ tempting:
 lessons:
   - >-
     Um eine Störung einzugrenzen, verfolgen Sie eine Anforderung vom Browser bis zum Datenträger. Prüfen Sie
-    bei jeder Komponente, welche Clients sie noch erreichen.
+    bei jeder Komponente, für welche Clients sie noch erreichbar ist.
   - >-
     NLB erkennt den Ausfall eines Hosts, aber nicht den Ausfall einer Anwendung. Ein Host erhält auch dann
     weiter Anforderungen, wenn sein Webdienst nicht mehr reagiert.

@@ -11,8 +11,8 @@ briefing:
     Task: Restore Outlook Web Access for the 200 users who connect to mail.corp.example through WEB1 and
     WEB2. Then make sure that the cluster is fully redundant.
   - >-
-    Constraints: The 200 Outlook users are not affected. Any interruption to their service also counts as
-    downtime.
+    Constraints: Do not interrupt service for the 200 Outlook users, who are currently unaffected. Any outage
+    for these users also counts as downtime.
 plan:
   - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, hosts WEB1 and WEB2" }
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2, EVS1 on NODE1" }
@@ -25,12 +25,13 @@ objectives:
         If half the Outlook Web Access users are affected, suspect one front-end server. If all of them are
         affected, suspect a component that both servers rely on.
       - >-
-        Network Load Balancing (NLB) does not detect an unresponsive web service, so check the System log on
-        WEB1 and WEB2. Also verify that both hosts have converged and that the EVS1 HTTP resource is online.
+        Network Load Balancing (NLB) does not detect an unresponsive web service. On WEB1 and WEB2, check the
+        System log for web service errors. Also verify that both hosts have converged and that the EVS1 HTTP
+        resource is online.
       - - "{twists}"
         - >-
-          If a web service is not responding, stop its host in Network Load Balancing Manager so that the
-          other host takes over. Then restart the affected server.
+          If a web service is not responding, use Network Load Balancing Manager to stop the affected host.
+          The other host takes over its traffic. Then restart the affected server.
         - >-
           Otherwise, start any stopped hosts and bring the HTTP resource online. Because EVS1 has no
           certificate, make sure that its HTTP virtual server does not require SSL.
@@ -54,7 +55,8 @@ twists:
     The web service on WEB2 stopped responding, but NLB continued to direct half the clients to that host.
   both-stopped: An administrator had stopped NLB on both hosts and had not restarted it.
   instance-offline: An administrator had taken the EVS1 HTTP resource offline.
-  not-restarted: The EVS1 HTTP resource failed after a colleague had disabled automatic restart for it.
+  not-restarted: >-
+    The EVS1 HTTP resource failed. It was not restarted, because a colleague had disabled automatic restart.
   certificate: >-
     The HTTP virtual server on EVS1 was configured to require SSL, but no certificate was installed.
 tempting:
@@ -63,8 +65,8 @@ tempting:
     Outlook Web Access.
 lessons:
   - >-
-    To isolate a fault, trace the request path from the browser to the disk, and check which clients can
-    reach each component.
+    To isolate a fault, trace the request path from the browser to the disk. Check which clients can reach
+    each component along the path.
   - >-
     NLB detects host failures, but not application failures. A host continues to receive traffic even if its
     web service stops responding.

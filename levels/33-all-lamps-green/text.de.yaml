@@ -13,8 +13,8 @@ briefing:
     Aufgabe: Ermitteln Sie, warum NODE2 den Cluster verlassen hat, und nehmen Sie den Knoten wieder in
     Betrieb.
   - >-
-    Vorgaben: Alle 400 Benutzer können weiterhin auf ihre Postfächer zugreifen. Vermeiden Sie
-    Unterbrechungen.
+    Vorgaben: Unterbrechen Sie den laufenden Betrieb nicht. Derzeit können alle 400 Benutzer auf ihre
+    Postfächer zugreifen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
@@ -31,18 +31,18 @@ objectives:
         NODE2 läuft, und der Clusterdienst versucht jede Minute, dem Cluster beizutreten. Welche Computer
         erreicht der Knoten über welches Netzwerk?
       - >-
-        Ein Test mit ping zeigt, dass NODE2 über das Netzwerk Public den Domänencontroller erreicht, NODE1
-        aber nicht. In diesem Fall sollte das Netzwerk Private die Taktsignale übertragen. Vergleichen Sie
-        dessen Rolle, die Verbindungseinstellungen beider Knoten und die Verkabelung mit den Angaben unter
-        „Namen und Adressen“.
+        Ein Ping-Test auf NODE2 zeigt, dass der Domänencontroller über das Netzwerk Public erreichbar ist.
+        NODE1 antwortet dagegen nicht. In diesem Fall sollte das Netzwerk Private die Taktsignale übertragen.
+        Vergleichen Sie dessen Rolle, die Verbindungseinstellungen beider Knoten und die Verkabelung mit den
+        Angaben unter „Namen und Adressen“.
       - - "{twists}"
         - >-
           Beheben Sie den Fehler im Netzwerk Private. NODE2 tritt dem Cluster nach ein bis zwei Minuten
           automatisch wieder bei.
         - >-
-          Den Switch können Sie nicht selbst konfigurieren. Klicken Sie auf „Techniker rufen“, wählen Sie
-          „Die Verbindung zwischen den Knoten ist unterbrochen“, und geben Sie das Netzwerk Public an. Nach
-          20 Minuten stehen wieder beide Netzwerke zur Verfügung.
+          Den Switch können Sie nicht selbst konfigurieren. Klicken Sie auf „Techniker rufen“. Wählen Sie „Die
+          Verbindung zwischen den Knoten ist unterbrochen“, und geben Sie das Netzwerk Public an. Nach 20
+          Minuten stehen wieder beide Netzwerke zur Verfügung.
   survive:
     title: Nächsten Ausfall überstehen
     hints:
@@ -75,9 +75,9 @@ lessons:
     Eine grüne Verbindungs-LED zeigt nur an, dass eine physische Verbindung besteht. Prüfen Sie mit ping, ob
     jeder Knoten alle anderen erreicht.
   - >-
-    Wenn die Knoten nicht miteinander kommunizieren können, bleibt nur der Knoten im Cluster, der den
-    Quorumdatenträger reservieren kann. Ein Neustart dieses Knotens vertauscht lediglich die Rollen und
-    verursacht einen Ausfall.
+    Wenn die Knoten nicht miteinander kommunizieren können, kommt es zur Arbitrierung. Im Cluster bleibt nur
+    der Knoten, der den Quorumdatenträger reservieren kann. Ein Neustart dieses Knotens verursacht einen
+    Ausfall und führt lediglich dazu, dass die Knoten die Rollen tauschen.
   - >-
     Zwei Netzwerke bieten nur dann Redundanz, wenn jedes die Taktsignale allein übertragen kann. Testen Sie
     daher jedes Netzwerk einzeln.

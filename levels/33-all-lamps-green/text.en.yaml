@@ -1,7 +1,7 @@
 title: The nodes cannot communicate
 summary: >-
-  The switch ports are up and email is working, but the nodes have lost contact despite having two networks.
-  The cause varies from run to run.
+  The switch ports are up and email is working, but the nodes cannot communicate over either network. The
+  cause varies from run to run.
 briefing:
   - >-
     Situation: At 11:15 AM on Wednesday, the network team writes: “We rolled out the new switch
@@ -9,7 +9,8 @@ briefing:
     us.” However, the status display at reception has shown NODE2 as down since 11:00. A colleague suggests,
     “Just restart NODE1, and they’ll find each other again.”
   - "Task: Find out why NODE2 left the cluster, and return it to service."
-  - "Constraints: All 400 users can still access their mailboxes. Avoid interrupting their work."
+  - >-
+    Constraints: Do not interrupt service while you work. All 400 users can currently access their mailboxes.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
@@ -23,23 +24,23 @@ objectives:
     title: Restore communication between the nodes
     hints:
       - >-
-        NODE2 is running, and its Cluster service tries to join the cluster every minute. Which computers
-        can it reach on each network?
+        NODE2 is running. Its Cluster service tries once a minute to join the cluster. Which computers can
+        NODE2 reach on each network?
       - >-
-        A ping test shows that NODE2 can reach the domain controller over the Public network, but cannot
-        reach NODE1. The Private network should provide a second path for heartbeats. Compare its role, its
-        connection settings on both nodes, and its cabling with the values under “Names and addresses”.
+        A ping test shows that NODE2 can reach the domain controller over the Public network, but cannot reach
+        NODE1. The Private network should provide a second path for heartbeats. Compare the network's role,
+        its cabling, and the connection settings on both nodes with the values under “Names and addresses”.
       - - "{twists}"
         - Fix the Private network. NODE2 rejoins the cluster automatically within a minute or two.
         - >-
-          You cannot reconfigure the switch yourself. Click “Call a technician”, select “A network link
-          between the nodes is down”, and specify the Public network. The repair takes 20 minutes and
+          You cannot reconfigure the switch yourself. Click “Call a technician”. Select “A network link
+          between the nodes is down”, and then specify the Public network. The repair takes 20 minutes and
           restores the second heartbeat path.
   survive:
     title: Survive the next failure
     hints:
       - If both nodes are up, no further action is required. Wait for the failure.
-      - Open Event Viewer on the surviving node to see how the cluster responded.
+      - On the surviving node, open Event Viewer to see how the cluster responded.
       - If EVS1 stays offline, make sure that NODE2 is up, and then bring the group online on that node.
 twists:
   unused: The Private network was not enabled for cluster use.
@@ -63,8 +64,9 @@ lessons:
     A green link light indicates only a physical connection. To verify connectivity, ping each node from
     every other node.
   - >-
-    When the nodes cannot communicate, they arbitrate for the quorum disk, and the losing node leaves the
-    cluster. Restarting the surviving node only reverses the roles and causes an outage.
+    When the nodes cannot communicate, they arbitrate for the quorum disk. The node that loses arbitration
+    leaves the cluster. Restarting the surviving node causes an outage and merely changes which node is
+    excluded.
   - >-
     Two networks provide redundancy only if each can carry heartbeats on its own. Test each network
     separately.

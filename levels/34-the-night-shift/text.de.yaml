@@ -1,19 +1,21 @@
 title: Ausfall nach der Nachtschicht
 summary: >-
-  In der Nacht war ein Router 30 Minuten lang ausgefallen. Ein Kollege hat den Fehler im Cluster gesucht und
-  dabei einiges geändert. Finden Sie die Änderungen, und machen Sie sie rückgängig.
+  In der Nacht war ein Router 30 Minuten lang ausgefallen. Ein Kollege vermutete den Fehler im Cluster und
+  nahm dort mehrere Änderungen vor. Machen Sie diese Änderungen rückgängig.
 briefing:
   - >-
     Situation: Am Donnerstag um 6:15 Uhr finden Sie eine Notiz Ihres Kollegen K.: „Ab drei Uhr kam außerhalb
-    dieses Raums niemand mehr an seine E-Mails. Ich habe Kabel, Netzwerkrollen, Datenträgerbesitzer und noch
-    einiges mehr geändert und das meiste wieder zurückgestellt. Der Router antwortet wieder, also müsste
-    alles laufen. Ich mache jetzt Feierabend.“ Die 350 Benutzer der Frühschicht können jedoch nicht auf ihre
-    Postfächer zugreifen. Das Netzwerkteam erklärt: „Unser Router war von drei bis halb vier ausgefallen.
-    Wenn es jetzt noch Probleme gibt, liegt es an euch.“
+    dieses Raums niemand mehr an seine E-Mails. Ich habe Kabel umgesteckt und unter anderem Netzwerkrollen und
+    Datenträgerbesitzer geändert. Das meiste habe ich wieder rückgängig gemacht. Der Router antwortet wieder,
+    also müsste alles laufen. Ich mache jetzt Feierabend.“ Die 350 Benutzer der Frühschicht können jedoch
+    nicht auf ihre Postfächer zugreifen. Das Netzwerkteam erklärt: „Unser Router war von drei bis halb vier
+    ausgefallen. Wenn es jetzt noch Probleme gibt, liegt es an euch.“
   - >-
     Aufgabe: Finden Sie die verbliebenen Änderungen, und machen Sie sie rückgängig, um Postfachzugriff und
     Redundanz wiederherzustellen.
-  - "Vorgaben: Ihr Kollege schläft und ist telefonisch nicht erreichbar."
+  - >-
+    Vorgaben: Sie müssen ohne die Hilfe Ihres Kollegen auskommen. Er schläft und ist telefonisch nicht
+    erreichbar.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - label: Virtueller Exchange-Server
@@ -35,9 +37,9 @@ objectives:
         Systemprotokoll zwischen 3:00 und 4:00 Uhr. Kontrollieren Sie auch die Geräte im Rack.
       - - "{twists}"
         - >-
-          Machen Sie zuerst die letzte Änderung rückgängig. Schalten Sie ausgeschaltete Server und
-          Speichersysteme ein. In der Clusterverwaltung können Sie den Clusterdienst starten und Gruppen
-          online schalten.
+          Machen Sie zuerst die letzte Änderung rückgängig. Stellen Sie sicher, dass alle Server und
+          Speichersysteme eingeschaltet sind. In der Clusterverwaltung können Sie den Clusterdienst starten
+          und Gruppen online schalten.
         - Wenn Sie eine Netzwerknamenressource ändern müssen, schalten Sie vorher die Gruppe offline.
   redundancy:
     title: Redundanz wiederherstellen
@@ -46,8 +48,8 @@ objectives:
         In der Notiz ist von mehreren Änderungen die Rede. Bisher haben Sie nur eine davon rückgängig
         gemacht.
       - >-
-        Die obere Leiste zeigt, wo Redundanz fehlt. Prüfen Sie die Verkabelung und die möglichen Besitzer,
-        und vergleichen Sie die Netzwerkrollen mit den Angaben unter „Namen und Adressen“.
+        Die obere Leiste zeigt, wo Redundanz fehlt. Prüfen Sie die Verkabelung und die möglichen Besitzer der
+        Ressourcen. Vergleichen Sie dann die Netzwerkrollen mit den Angaben unter „Namen und Adressen“.
       - - "{twists}"
         - Machen Sie die verbliebene Änderung rückgängig.
 twists:
@@ -72,9 +74,9 @@ tempting:
     Neustart korrigiert weder Clustereinstellungen noch die Verkabelung.
 lessons:
   - >-
-    Zu Beginn des Ausfalls lief der Cluster fehlerfrei. Die Frage, ob auch andere Dienste betroffen sind,
-    hätte schnell zum Router als Ursache geführt.
+    Zu Beginn des Ausfalls lief der Cluster fehlerfrei. Eine kurze Prüfung anderer Dienste hätte gezeigt, dass
+    der Router die Ursache war.
   - >-
-    Nehmen Sie jeweils nur eine Änderung vor, prüfen Sie das Ergebnis, und machen Sie wirkungslose
-    Änderungen rückgängig. Vergessene Änderungen können den nächsten Ausfall verursachen.
+    Nehmen Sie jeweils nur eine Änderung vor, und prüfen Sie das Ergebnis. Bleibt die Änderung wirkungslos,
+    machen Sie sie rückgängig. Vergessene Änderungen können den nächsten Ausfall verursachen.
   - Dokumentieren Sie für die Schichtübergabe genau, was Sie wann geändert haben.

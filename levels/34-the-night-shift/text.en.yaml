@@ -1,16 +1,17 @@
 title: No email after the night shift
 summary: >-
-  A router was down for 30 minutes last night, and a colleague tried to fix the outage by changing the
+  During a 30-minute router outage last night, a colleague tried to restore service by reconfiguring the
   cluster. Find the changes and undo them.
 briefing:
   - >-
     Situation: At 6:15 AM on Thursday, you find a note from your colleague K.: “Email went down at 3:00 for
-    everyone outside this room. I tried changing cables, network roles, disk owners, and a few other things,
-    and I put most of it back. The router is responding again, so email should be fine. I’m heading home.”
-    However, the 350 users on the early shift cannot access their mailboxes. The network team says, “Our
-    router was down from 3:00 to 3:30. Anything after that is on your end.”
+    everyone outside this room. I tried changing cables, network roles, disk owners, and a few other things.
+    I’ve undone most of those changes. The router is responding again, so email should be fine. I’m heading
+    home.” However, the 350 users on the early shift cannot access their mailboxes. The network team says,
+    “Our router was down from 3:00 to 3:30. Anything after that is on your end.”
   - "Task: Find and undo the remaining changes to restore mailbox access and redundancy."
-  - "Constraints: Your colleague is asleep and cannot be reached by phone."
+  - >-
+    Constraints: You must work without help from your colleague, who is asleep and cannot be reached by phone.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }
@@ -38,8 +39,8 @@ objectives:
     hints:
       - The note mentions several changes. So far, you have undone only one.
       - >-
-        The top bar shows where redundancy is missing. Check the cabling and the possible owners, and
-        compare the network roles with those under “Names and addresses”.
+        The top bar shows where redundancy is missing. Check the cabling and the possible owners of each
+        resource. Then compare the network roles with those under “Names and addresses”.
       - - "{twists}"
         - Undo the remaining change.
 twists:
@@ -51,8 +52,8 @@ twists:
   node1-feed: Your colleague had unplugged the power cord between PSU1 on NODE1 and PDU-A.
   offline: Your colleague had taken the EVS1 group offline.
   no-kerberos: >-
-    Your colleague had disabled Kerberos authentication for EVS1 Network Name. Because the name has a
-    computer object, it cannot come online without Kerberos.
+    Your colleague had disabled Kerberos authentication for EVS1 Network Name. A network name that has a
+    computer object in Active Directory cannot come online without Kerberos.
   services-stopped: Your colleague had stopped the Cluster service on both nodes.
   array-off: Your colleague had left ARRAY1 turned off.
   shut-down: Your colleague had shut down both nodes.
@@ -62,9 +63,9 @@ tempting:
     cluster settings or reconnect cables.
 lessons:
   - >-
-    The cluster was healthy when the outage began. Checking whether other services were also affected would
-    have quickly identified the router as the cause.
+    The cluster was healthy when the outage began. A quick check of other services would have pointed to the
+    router as the cause.
   - >-
-    Make one change at a time, check the result, and undo the change if it does not help. Leftover changes
-    can cause the next outage.
+    Make one change at a time and check the result. If a change does not help, undo it. Changes that you
+    forget to undo can cause another outage.
   - In a shift handoff note, record exactly what you changed and when.

@@ -1,17 +1,18 @@
 title: Zwei Ausfälle in Folge bewältigen
 summary: >-
-  Am Freitagnachmittag fällt ein Knoten aus, und nach zwei Minuten ist das Failover abgeschlossen. Kann die
+  Am Freitagnachmittag fällt ein Knoten aus. Nach zwei Minuten ist das Failover abgeschlossen. Kann die
   Reparatur bis Montag warten? Die Störungen variieren je nach Durchlauf.
 briefing:
   - >-
-    Situation: Es ist Freitag, 13:30 Uhr, und der Cluster läuft seit drei Wochen störungsfrei. Auf dem Weg
-    zum Aufzug sagt Ihr Chef: „Wenn etwas ausfällt, regelt der Cluster das doch von selbst, oder? Dafür
-    haben wir ja zwei Server.“
+    Situation: Es ist Freitag, 13:30 Uhr. Der Cluster läuft seit drei Wochen störungsfrei. Auf dem Weg zum
+    Aufzug sagt Ihr Chef: „Wenn etwas ausfällt, regelt der Cluster das doch von selbst, oder? Dafür haben wir
+    ja zwei Server.“
   - >-
-    Aufgabe: Halten Sie EVS1 heute Nachmittag verfügbar. Mindestens eine Komponente wird ohne Vorwarnung
-    ausfallen.
+    Aufgabe: Sorgen Sie dafür, dass EVS1 heute Nachmittag verfügbar bleibt. Mindestens eine Komponente wird
+    ohne Vorwarnung ausfallen.
   - >-
-    Vorgaben: Wegen des Quartalsabschlusses benötigen viele der 400 Benutzer ihr Postfach bis spät am Abend.
+    Vorgaben: Die Postfächer müssen bis spät am Abend verfügbar sein. Viele der 400 Benutzer arbeiten am
+    Quartalsabschluss.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
@@ -30,12 +31,12 @@ objectives:
     title: Redundanz wiederherstellen
     hints:
       - >-
-        Ein Cluster mit zwei Knoten verkraftet nur den Ausfall eines Knotens. Bis zur Reparatur von NODE1
-        ist kein weiteres Failover möglich.
+        In einem Cluster mit zwei Knoten darf höchstens ein Knoten ausfallen. Bis zur Reparatur von NODE1 ist
+        kein weiteres Failover möglich.
       - >-
-        Prüfen Sie, ob NODE1 mit Strom versorgt wird, reagiert und Zugriff auf das LAN und die gemeinsamen
-        Datenträger hat. Kontrollieren Sie Kabel und LEDs, und suchen Sie im Systemprotokoll von NODE2 nach
-        der ersten Warnung.
+        Prüfen Sie, ob NODE1 mit Strom versorgt wird und reagiert. Der Knoten benötigt außerdem Zugriff auf
+        das LAN und die gemeinsamen Datenträger. Kontrollieren Sie die Kabel und LEDs. Suchen Sie dann im
+        Systemprotokoll von NODE2 nach der ersten Warnung.
       - - >-
           Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
           ausschaltet. Schalten Sie den Server dann wieder ein.
@@ -60,7 +61,7 @@ twists:
   first-plug: Zuerst löste sich das Netzwerkkabel an NIC1 von NODE1.
   first-disks: Zuerst fielen nacheinander beide Speicherpfade von NODE1 aus.
   first-adapter: Zuerst fiel auf NODE1 der Adapter für das öffentliche Netzwerk aus.
-  then-hangs: Später reagierte Windows auf dem Knoten nicht mehr, der EVS1 übernommen hatte.
+  then-hangs: Später reagierte Windows auf dem neuen Besitzerknoten von EVS1 nicht mehr.
   then-dark: Später fiel die Stromversorgung des Knotens aus, der EVS1 übernommen hatte.
   then-adapter: Später fiel auf NODE2 der Adapter für das öffentliche Netzwerk aus.
   then-service: Später stürzte der Clusterdienst auf dem Knoten ab, der EVS1 übernommen hatte.
@@ -77,6 +78,6 @@ lessons:
     Stellen Sie die Redundanz wieder her, bevor Sie die Ursache untersuchen. Sichern Sie Bildschirmmeldungen
     und Protokolle für die spätere Analyse, und starten Sie dann den Knoten neu.
   - >-
-    Wenn beide Knoten fehlerfrei laufen, spielt es keine Rolle, welcher EVS1 ausführt. Ein Failback
-    unterbricht den Betrieb für etwa eine Minute. Führen Sie es daher nachts aus, oder verzichten Sie
-    darauf.
+    Wenn beide Knoten fehlerfrei laufen, spielt es keine Rolle, auf welchem von ihnen EVS1 ausgeführt wird.
+    Ein Failback unterbricht den Betrieb für etwa eine Minute. Führen Sie es daher nachts aus, oder verzichten
+    Sie darauf.

@@ -4,12 +4,13 @@ summary: >-
   Monday? The failures vary from run to run.
 briefing:
   - >-
-    Situation: It is 1:30 PM on Friday, and the cluster has run without an alert for three weeks. On the way
-    to the elevator, your manager says, “If anything breaks, the cluster takes care of it, right? That’s why
-    we have two servers.”
+    Situation: It is 1:30 PM on Friday. The cluster has been running for three weeks without an alert. On the
+    way to the elevator, your manager says, “If anything breaks, the cluster takes care of it, right? That’s
+    why we have two servers.”
   - "Task: Keep EVS1 available this afternoon. At least one component will fail without warning."
   - >-
-    Constraints: It is the end of the quarter, so many of the 400 users need email until late in the evening.
+    Constraints: Email must remain available until late in the evening. Many of the 400 users are working on
+    the quarter-end close.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
@@ -19,7 +20,7 @@ objectives:
   first:
     title: Survive the first failure
     hints:
-      - Wait until the pager reports a problem, and then watch EVS1 in Cluster Administrator on NODE2.
+      - Wait for a pager alert. Then, in Cluster Administrator on NODE2, watch the EVS1 group.
       - Failover is automatic and takes about two minutes.
       - Wait until EVS1 is online on NODE2.
   redundancy:
@@ -29,10 +30,10 @@ objectives:
         A two-node cluster can tolerate only one failed node. Until you repair NODE1, NODE2 is a single
         point of failure.
       - >-
-        Check whether NODE1 has power, is responding, and can reach the LAN and the shared disks. Inspect
-        its cables and LEDs, and look for the earliest warning in the System log on NODE2.
+        Check whether NODE1 has power, is responding, and can reach the LAN and the shared disks. Inspect the
+        cables and LEDs on NODE1. Then, in the System log on NODE2, look for the earliest warning.
       - - >-
-          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          If Windows has stopped responding, press and hold the power button until the server turns off. Then
           press the button again.
         - If the power cords are unplugged, reconnect them and press the power button.
         - If NIC1, HBA1, or HBA2 is unplugged, connect it to the port listed under “Names and addresses”.
@@ -43,7 +44,7 @@ objectives:
     title: Survive a second failure
     hints:
       - If you repaired NODE1 in time, no further action is required.
-      - Open Event Viewer on the surviving node to see how the cluster responded.
+      - On the surviving node, open Event Viewer to see how the cluster responded.
       - If EVS1 stays offline, repair NODE1 first and NODE2 second. Then bring the group online.
 twists:
   first-hangs: First, Windows stopped responding on NODE1.
@@ -65,8 +66,8 @@ lessons:
     Failover restores service, but it leaves you with only one working node. The incident is not resolved
     until both nodes are available again.
   - >-
-    Restore redundancy before you investigate the root cause. Capture the screen and copy the logs for later
-    analysis, and then restart the node.
+    Restore redundancy before you investigate the root cause. Before you restart the node, take a screenshot
+    and copy the logs for later analysis.
   - >-
     When both nodes are healthy, it does not matter which one hosts EVS1. Failback interrupts service for
     about a minute, so schedule it overnight or skip it.

@@ -1,7 +1,7 @@
 title: "On call: 15 minutes"
 summary: >-
-  You are on call late on Friday afternoon. Make one planned change and handle two failures before you go
-  home.
+  You are on call late on Friday afternoon. Make one planned change and handle two failures before your shift
+  ends.
 briefing:
   - >-
     Situation: It is 4:40 PM on Friday. Your colleagues are leaving for the weekend, and you are on call
@@ -10,9 +10,9 @@ briefing:
     Task: Respond to incidents as they occur. You also need to allow failback for EVS1, preferably with a
     window from 2:00 to 4:00 AM.
   - >-
-    Constraints: The shift lasts 15 minutes in real time, and all mailboxes must be available when it ends.
-    Failures occur at random and without warning, but users will report the problems that they notice. A
-    node that you leave unrepaired cannot take over during the next failure.
+    Constraints: All mailboxes must be available at the end of the shift. The shift lasts 15 minutes in real
+    time. Failures occur at random and without warning. Users will report any problems that they notice. Until
+    you repair a failed node, it is not available for failover.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
@@ -24,7 +24,7 @@ objectives:
     hints:
       - Failback is a group setting. Each failback interrupts mailbox access for about a minute.
       - In Cluster Administrator, open the properties of the EVS1 group and click the “Failback” tab.
-      - - Select “Allow failback”, and set the failback window to start at hour 2 and end at hour 4.
+      - - Select “Allow failback”. For the failback window, enter 2 as the start hour and 4 as the end hour.
   shift:
     title: End the shift with all mailboxes available
     hints:
@@ -32,12 +32,12 @@ objectives:
         Automatic failover restores service, but not redundancy. After each failure, check what needs to be
         repaired.
       - >-
-        If a node is down, check the rack and the server screen to see whether it has lost power or stopped
-        responding. If you cannot fix a fault yourself, call a technician and specify the type of fault and
-        its location.
+        If a node is down, check the rack and the server screen to determine whether the node has lost power
+        or stopped responding. If you cannot fix a fault yourself, call a technician and specify the type of
+        fault and its location.
       - - If the power cords are unplugged, reconnect them and press the power button.
         - >-
-          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          If Windows has stopped responding, press and hold the power button until the server turns off. Then
           press the button again.
         - >-
           Use Event Viewer and the link lights to locate other faults. If a switch port has failed, move the
@@ -64,7 +64,7 @@ tickets:
     says: I saw a warning in the System log. Shouldn’t we fail over, just to be safe?
   noise-router:
     from: Jan Peters, Sales
-    says: Everything went down for a moment, even the internet. Was that your mail server?
+    says: I briefly lost access to everything, even the internet. Was that your mail server?
   first-power:
     from: Petra Lang, Accounting
     says: Outlook says it’s trying to connect.

@@ -4,16 +4,17 @@ summary: >-
   behalten Sie einen übereifrigen Kollegen im Auge.
 briefing:
   - >-
-    Situation: Es ist Samstag, 22:00 Uhr, und die vorherige Schicht meldet einen ruhigen Abend. Der Cluster
-    läuft fehlerfrei mit zwei Knoten, zwei Stromkreisen und zwei Speicherpfaden. Ihr neuer Kollege Tom ist
-    noch im Büro.
+    Situation: Es ist Samstag, 22:00 Uhr. Laut der vorherigen Schicht verlief der Abend bisher ruhig. Der
+    Cluster läuft fehlerfrei mit zwei Knoten, zwei Stromkreisen und zwei Speicherpfaden. Ihr neuer Kollege Tom
+    ist noch im Büro.
   - >-
     Aufgabe: Beheben Sie auftretende Störungen. Sichern Sie außerdem einen Knoten für die automatische
     Systemwiederherstellung (ASR).
   - >-
-    Vorgaben: Die Schicht dauert 30 Minuten in Echtzeit. Am Ende müssen alle Postfächer verfügbar sein.
-    Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein Problem
-    bemerken. Ein nicht reparierter Knoten steht beim nächsten Ausfall nicht für ein Failover zur Verfügung.
+    Vorgaben: Bei Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 30 Minuten in
+    Echtzeit. Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
+    Problem bemerken. Ein nicht reparierter Knoten steht beim nächsten Ausfall nicht für ein Failover zur
+    Verfügung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
@@ -28,12 +29,12 @@ objectives:
         solange keine Störung vorliegt.
       - >-
         Ein ASR-Sicherungssatz besteht aus einem Band und einer Diskette. Wenn der Knoten während der
-        Sicherung ausfällt, müssen Sie sie wiederholen.
+        Sicherung ausfällt, müssen Sie den Vorgang wiederholen.
       - - >-
           Wählen Sie „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“, und klicken
           Sie auf „Erweiterter Modus“.
         - >-
-          Klicken Sie auf „Assistent für die automatische Systemwiederherstellung“, wählen Sie als Ziel
+          Klicken Sie auf „Assistent für die automatische Systemwiederherstellung“. Wählen Sie als Ziel
           „Band“, und schließen Sie den Assistenten ab.
         - >-
           Klicken Sie auf „OK“, wenn Sie zum Einlegen der Diskette aufgefordert werden. Über „Extras“ >
@@ -45,16 +46,16 @@ objectives:
         Ein automatisches Failover stellt den Betrieb wieder her, aber nicht die Redundanz. Prüfen Sie nach
         jedem Ausfall, was repariert werden muss.
       - >-
-        Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack und am Serverbildschirm, ob er stromlos ist oder
-        nicht mehr reagiert. Können Sie eine Störung nicht selbst beheben, rufen Sie einen Techniker, und
-        geben Sie Art und Ort der Störung an.
+        Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
+        sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
+        einen Techniker. Geben Sie dabei Art und Ort der Störung an.
       - - Wenn die Netzkabel abgezogen sind, schließen Sie sie wieder an, und drücken Sie den Netzschalter.
         - >-
           Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
           ausschaltet. Schalten Sie den Server dann wieder ein.
         - >-
           Andere Störungen finden Sie mithilfe der Ereignisanzeige und der Verbindungs-LEDs. Wenn ein
-          Switchport defekt ist, stecken Sie das Kabel in einen freien Port um. Wenn ein Laufwerk voll ist,
+          Switchport defekt ist, schließen Sie das Kabel an einen freien Port an. Wenn ein Laufwerk voll ist,
           rufen Sie einen Techniker.
         - >-
           Prüfen Sie nach jeder Nachricht von Tom den Status der Knoten und die möglichen Besitzer von Disk
@@ -130,8 +131,8 @@ tickets:
     says: Liegt es an mir, oder ist der Mailserver ausgefallen?
 lessons:
   - >-
-    Ein Cluster mit zwei Knoten fängt den ersten Knotenausfall automatisch ab. Einen zweiten übersteht er
-    nur, wenn Sie den ersten Knoten inzwischen repariert haben.
+    Ein Cluster mit zwei Knoten fängt den ersten Knotenausfall automatisch ab. Einen zweiten Ausfall übersteht
+    der Cluster nur, wenn Sie den ersten Knoten inzwischen repariert haben.
   - >-
     Beginnen Sie mit der Reparatur, sobald der Betrieb wieder läuft. Der Cluster bleibt gefährdet, bis die
     Redundanz wiederhergestellt ist.

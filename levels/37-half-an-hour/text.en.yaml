@@ -4,16 +4,16 @@ summary: >-
   well-meaning colleague.
 briefing:
   - >-
-    Situation: It is 10:00 PM on Saturday, and the previous shift reports a quiet evening. The cluster is
-    healthy, with two nodes, two power feeds, and two storage paths. Your new colleague, Tom, is still in
-    the office.
+    Situation: It is 10:00 PM on Saturday. The previous shift reported a quiet evening. The cluster is
+    healthy, with two nodes, two power feeds, and two storage paths. Your new colleague, Tom, is still in the
+    office.
   - >-
     Task: Respond to incidents as they occur. You also need to create an Automated System Recovery (ASR)
     backup of one node.
   - >-
-    Constraints: The shift lasts 30 minutes in real time, and all mailboxes must be available when it ends.
-    Failures occur at random and without warning, but users will report the problems that they notice. A
-    node that you leave unrepaired cannot take over during the next failure.
+    Constraints: All mailboxes must be available at the end of the shift. The shift lasts 30 minutes in real
+    time. Failures occur at random and without warning. Users will report any problems that they notice. Until
+    you repair a failed node, it is not available for failover.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
@@ -23,7 +23,9 @@ objectives:
   work:
     title: Create an ASR backup set for one node
     hints:
-      - A backup takes four minutes and does not affect users. Start it during a quiet period.
+      - >-
+        A backup takes four minutes and does not affect users. Start the backup when no incident is in
+        progress.
       - >-
         An ASR backup set consists of a tape and a floppy disk. If the node fails during the backup, you
         must start over.
@@ -31,7 +33,7 @@ objectives:
           Select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then click
           “Advanced Mode”.
         - >-
-          Click “Automated System Recovery Wizard”, select “Tape” as the destination, and complete the
+          Click “Automated System Recovery Wizard”. Select “Tape” as the destination, and then complete the
           wizard.
         - >-
           When you are prompted for the floppy disk, click “OK”. To create the disk later, select “Tools” >
@@ -43,12 +45,12 @@ objectives:
         Automatic failover restores service, but not redundancy. After each failure, check what needs to be
         repaired.
       - >-
-        If a node is down, check the rack and the server screen to see whether it has lost power or stopped
-        responding. If you cannot fix a fault yourself, call a technician and specify the type of fault and
-        its location.
+        If a node is down, check the rack and the server screen to determine whether the node has lost power
+        or stopped responding. If you cannot fix a fault yourself, call a technician and specify the type of
+        fault and its location.
       - - If the power cords are unplugged, reconnect them and press the power button.
         - >-
-          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          If Windows has stopped responding, press and hold the power button until the server turns off. Then
           press the button again.
         - >-
           Use Event Viewer and the link lights to locate other faults. If a switch port has failed, move the
@@ -80,7 +82,7 @@ tickets:
     says: I saw a warning in the System log. Shouldn’t we fail over, just to be safe?
   noise-router:
     from: Jan Peters, Sales
-    says: Everything went down for a moment, even the internet. Was that your mail server?
+    says: I briefly lost access to everything, even the internet. Was that your mail server?
   first-power:
     from: Petra Lang, Accounting
     says: Outlook says it’s trying to connect.

@@ -4,17 +4,17 @@ summary: >-
   difficult failures.
 briefing:
   - >-
-    Situation: It is 7:00 AM on Monday, and 400 users are catching up on their email from the weekend. You
-    are on call until the day shift arrives in an hour. The cluster is healthy, with two nodes, two power
-    feeds, and two storage paths, but the monitoring system is down. Your new colleague, Tom, has come in
+    Situation: It is 7:00 AM on Monday, and 400 users are catching up on their email from the weekend. You are
+    on call until the day shift arrives in an hour. The cluster is healthy, with two nodes, two power feeds,
+    and two storage paths. However, the monitoring system is unavailable. Your new colleague, Tom, has come in
     early.
   - >-
     Task: Respond to incidents as they occur. You also need to create an Automated System Recovery (ASR)
     backup of each node.
   - >-
-    Constraints: The shift lasts 60 minutes in real time, and all mailboxes must be available when it ends.
-    Failures occur at random and without warning, but users will report the problems that they notice. A
-    node that you leave unrepaired cannot take over during the next failure.
+    Constraints: All mailboxes must be available at the end of the shift. The shift lasts 60 minutes in real
+    time. Failures occur at random and without warning. Users will report any problems that they notice. Until
+    you repair a failed node, it is not available for failover.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
@@ -24,7 +24,9 @@ objectives:
   work:
     title: Create an ASR backup set for each node
     hints:
-      - A backup takes four minutes and does not affect users. Start it during a quiet period.
+      - >-
+        A backup takes four minutes and does not affect users. Start the backup when no incident is in
+        progress.
       - >-
         An ASR backup set consists of a tape and a floppy disk. If the node fails during the backup, you
         must start over.
@@ -32,7 +34,7 @@ objectives:
           Select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then click
           “Advanced Mode”.
         - >-
-          Click “Automated System Recovery Wizard”, select “Tape” as the destination, and complete the
+          Click “Automated System Recovery Wizard”. Select “Tape” as the destination, and then complete the
           wizard.
         - >-
           When you are prompted for the floppy disk, click “OK”. To create the disk later, select “Tools” >
@@ -44,20 +46,21 @@ objectives:
         Automatic failover restores service, but not redundancy. After each failure, check what needs to be
         repaired.
       - >-
-        If a node is down, check the rack and the server screen to see whether it has lost power or stopped
-        responding. If you cannot fix a fault yourself, call a technician and specify the type of fault and
-        its location.
+        If a node is down, check the rack and the server screen to determine whether the node has lost power
+        or stopped responding. If you cannot fix a fault yourself, call a technician and specify the type of
+        fault and its location.
       - - If the power cords are unplugged, reconnect them and press the power button.
         - >-
-          If Windows has stopped responding, hold down the power button until the server turns off, and then
+          If Windows has stopped responding, press and hold the power button until the server turns off. Then
           press the button again.
         - >-
           Use Event Viewer and the link lights to locate other faults. If a switch port has failed, move the
           cable to a free port. If a drive is full, call a technician.
         - After each message from Tom, check the node states and the possible owners of Disk S.
         - >-
-          If the network name fails after a failover, check the event log, call a technician to repair DNS,
-          and then bring EVS1 online. If the Information Store is replaying logs, wait for it to finish.
+          If the Network Name resource does not come online after a failover, check the event log. Have a
+          technician repair DNS, and then bring EVS1 online. If the Information Store is replaying logs, wait
+          for it to finish.
 twists:
   first-store: The Information Store crashed, and the cluster restarted it.
   first-monitor: The Resource Monitor crashed, and the cluster restarted the affected resources.
@@ -78,8 +81,8 @@ twists:
     The DNS server stopped accepting registrations. The problem did not become apparent until the next
     failover.
   asleep-replay: >-
-    Transaction logs had accumulated, so the Information Store took seven minutes to start. The correct
-    response was to wait.
+    The Information Store took seven minutes to start because it had to replay a backlog of transaction logs.
+    The correct response was to wait.
   fourth-power: The active node lost power because both power cords were unplugged.
   fourth-hang: Windows stopped responding on the active node.
   fourth-disk: The system disk in the active node failed.
@@ -98,7 +101,7 @@ tickets:
     says: I saw a warning in the System log. Shouldn’t we fail over, just to be safe?
   noise-router:
     from: Jan Peters, Sales
-    says: Everything went down for a moment, even the internet. Was that your mail server?
+    says: I briefly lost access to everything, even the internet. Was that your mail server?
   second-power:
     from: Jan Peters, Sales
     says: Outlook says it’s trying to connect.

@@ -13,8 +13,8 @@ briefing:
     morgen um 10:00 Uhr eine einmalige Wartung von EVS2 durch.
   - >-
     Vorgaben: Die einzige Lizenz wird an den Knoten gebunden, auf dem Sie GOexchange zuerst installieren.
-    Während der Wartung sind die Speicher mehrere Stunden lang nicht bereitgestellt. Pro virtuellem Server
-    ist ein Wartungslauf angekündigt. Nur zusätzliche Läufe wirken sich auf Ihre Medaille aus.
+    Während der Wartung sind die Speicher mehrere Stunden lang nicht bereitgestellt. Den Benutzern wurde ein
+    Wartungslauf pro virtuellem Server angekündigt. Nur zusätzliche Läufe wirken sich auf Ihre Medaille aus.
 plan:
   - { label: EVS1, value: "200 Benutzer, auf NODE1" }
   - { label: EVS2, value: "120 Benutzer, auf NODE2" }
@@ -31,14 +31,14 @@ objectives:
         GOexchange greift direkt auf die Datenbankdateien zu. Das Programm muss daher auf dem Knoten laufen,
         der den Datenträger von EVS1 besitzt.
       - >-
-        Installieren Sie GOexchange auf NODE1, und erstellen Sie einen Auftrag. Planen Sie dessen
-        regelmäßige Ausführung mit einem ausreichend langen Zeitfenster.
+        Installieren Sie GOexchange auf NODE1, und erstellen Sie einen Auftrag. Richten Sie einen
+        wiederkehrenden Zeitplan ein, der genügend Zeit für den Auftrag vorsieht.
       - - >-
           Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „GOexchange“ > „GOexchange-Setup“. Als
           virtueller Server steht nur EVS1 zur Auswahl.
         - >-
-          Markieren Sie NODE1 in der „GOexchange-Konsole“, wählen Sie „Aktion“ > „Neuer Auftrag“, und
-          übernehmen Sie die Standardwerte.
+          Markieren Sie in der „GOexchange-Konsole“ den Knoten NODE1, und wählen Sie „Aktion“ > „Neuer
+          Auftrag“. Übernehmen Sie die Standardwerte.
         - >-
           Markieren Sie den Auftrag, und wählen Sie „Aktion“ > „Planen“. Geben Sie als Startzeit 22:00 ein,
           und wählen Sie „Alle 30 Tage“.
@@ -50,8 +50,8 @@ objectives:
         Der Auftrag dauert drei Stunden. Verschieben Sie EVS1 in dieser Zeit nicht. Falls NODE1 die Gruppe
         EVS2 übernimmt, belassen Sie sie dort.
       - - >-
-          Wenn Sie den Auftrag erst nach 22:00 Uhr geplant haben, markieren Sie ihn, und wählen Sie „Jetzt
-          ausführen“.
+          Wenn die Startzeit 22:00 Uhr beim Erstellen des Zeitplans bereits verstrichen war, markieren Sie den
+          Auftrag, und wählen Sie „Jetzt ausführen“.
         - Klicken Sie so oft auf „Nächstes Ereignis“, bis der Auftrag abgeschlossen ist.
   second:
     title: Wartung der EVS2-Speicher durchführen
@@ -60,12 +60,12 @@ objectives:
         EVS2 lief auf demselben Knoten, und der Auftrag war für alle Speicher konfiguriert. Prüfen Sie im
         Bericht unter „Verlauf“, welche Speicher tatsächlich gewartet wurden.
       - >-
-        GOexchange wartet nur den virtuellen Server, für den es lizenziert ist. Sie können die Lizenz jedem
-        anderen virtuellen Server auf demselben Knoten zuweisen.
+        GOexchange führt die Wartung nur für den virtuellen Server aus, dem die Lizenz zugewiesen ist. Sie
+        können die Lizenz jedem anderen virtuellen Server auf demselben Knoten zuweisen.
       - - Verschieben Sie EVS2 auf NODE1, falls die Gruppe noch nicht dort läuft.
         - >-
-          Markieren Sie NODE1 in der GOexchange-Konsole, wählen Sie „Aktion“ > „Lizenz-Assistent“, und
-          weisen Sie die Lizenz EVS2 zu.
+          Markieren Sie in der GOexchange-Konsole den Knoten NODE1, und wählen Sie „Aktion“ >
+          „Lizenz-Assistent“. Weisen Sie die Lizenz dem Server EVS2 zu.
         - >-
           Markieren Sie unter „Aufträge“ einen Auftrag für „Alle Speicher“, und wählen Sie „Jetzt
           ausführen“. Warten Sie, bis der Auftrag abgeschlossen ist.
@@ -77,8 +77,8 @@ objectives:
         Beide Netzkabel von NODE2 wurden abgezogen. Verschieben Sie EVS2 erst, wenn der Wartungsauftrag
         abgeschlossen ist.
       - - >-
-          Verbinden Sie das Netzteil PSU1 von NODE2 mit OUT2 von PDU-A und PSU2 mit OUT4 von UPS-A. Drücken
-          Sie dann den Netzschalter.
+          Verbinden Sie an NODE2 das Netzteil PSU1 mit PDU-A (OUT2) und PSU2 mit UPS-A (OUT4). Drücken Sie
+          dann den Netzschalter.
         - >-
           Sobald NODE2 in Betrieb ist, markieren Sie in der Clusterverwaltung die Gruppe EVS2, und wählen
           Sie „Gruppe verschieben“.
@@ -87,22 +87,23 @@ objectives:
     hints:
       - Der Auftrag ist weiterhin geplant. Für welchen virtuellen Server wird er ausgeführt?
       - >-
-        Die Lizenz ist noch dem Server EVS2 zugewiesen, der nicht mehr auf NODE1 läuft. Der monatliche
-        Auftrag würde nach einer Minute enden, ohne einen Speicher zu warten.
+        Die Lizenz ist noch dem Server EVS2 zugewiesen, der nicht mehr auf NODE1 läuft. Der monatliche Auftrag
+        würde nach einer Minute enden, ohne dass eine Wartung stattfindet.
       - - >-
-          Markieren Sie NODE1 in der GOexchange-Konsole, wählen Sie „Aktion“ > „Lizenz-Assistent“, und
-          weisen Sie die Lizenz EVS1 zu.
+          Markieren Sie in der GOexchange-Konsole den Knoten NODE1, und wählen Sie „Aktion“ >
+          „Lizenz-Assistent“. Weisen Sie die Lizenz dem Server EVS1 zu.
         - >-
-          Vergewissern Sie sich unter „Zeitplan“, dass der Auftrag wiederholt wird und keine Warnung
-          angezeigt wird.
+          Vergewissern Sie sich unter „Zeitplan“, dass für den Auftrag eine Wiederholung festgelegt ist und
+          keine Warnung angezeigt wird.
 lessons:
   - >-
-    GOexchange wird pro Knoten installiert und wartet dort genau einen virtuellen Server. Kommt durch ein
-    Failover ein weiterer hinzu, wird er übersprungen. Der Auftrag wird trotzdem als erfolgreich gemeldet.
+    Jede GOexchange-Installation ist für genau einen virtuellen Server auf dem lokalen Knoten zuständig.
+    Wechselt bei einem Failover ein weiterer virtueller Server auf den Knoten, wird dieser Server bei der
+    Wartung übersprungen. Der Auftrag wird trotzdem als erfolgreich gemeldet.
   - >-
-    Aufträge und Zeitpläne werden bei einem Failover nicht übertragen. Mit nur einer Lizenz wird EVS2
-    künftig nicht gewartet. Auch die Wartung von EVS1 entfällt, wenn die Gruppe zur geplanten Zeit auf NODE2
-    läuft.
+    Aufträge und Zeitpläne werden bei einem Failover nicht übertragen. Da nur eine Lizenz vorhanden ist, wird
+    EVS2 nicht regelmäßig gewartet. Auch die Wartung von EVS1 entfällt, wenn die Gruppe zur geplanten Zeit auf
+    NODE2 läuft.
   - >-
     Der Knotenausfall verursachte wenige Minuten Ausfallzeit, die Wartung dagegen mehrere Stunden. Ob ein
     intakter Speicher eine monatliche Offlinewartung benötigt, war schon zu Zeiten von Exchange Server 2003

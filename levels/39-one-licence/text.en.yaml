@@ -4,16 +4,16 @@ summary: >-
   license.
 briefing:
   - >-
-    Situation: It is 8:00 PM on Saturday. EVS1 runs on NODE1, EVS2 runs on NODE2, and their databases have
+    Situation: It is 8:00 PM on Saturday. EVS1 runs on NODE1, and EVS2 runs on NODE2. Their databases have
     never been checked. Management has purchased GOexchange, a tool that checks, repairs, and defragments
     Exchange stores. An electrician is working behind the rack near NODE2 tonight.
   - >-
-    Task: Schedule monthly maintenance for EVS1 at 10:00 PM, starting tonight. Also run maintenance on EVS2
-    once, and finish by 10:00 AM tomorrow.
+    Task: Schedule monthly maintenance for EVS1 at 10:00 PM, starting tonight. In addition, complete a
+    one-time maintenance run on EVS2 by 10:00 AM tomorrow.
   - >-
-    Constraints: You have one license, which is tied to the first node on which you install GOexchange.
-    Stores are dismounted for several hours during maintenance. Users have been notified of one maintenance
-    run per virtual server, so only additional runs affect your medal.
+    Constraints: You have only one license. It is tied to the first node on which you install GOexchange.
+    Stores are dismounted for several hours during maintenance. Users have been told to expect one maintenance
+    run per virtual server. This planned downtime does not affect your medal, but additional runs do.
 plan:
   - { label: EVS1, value: "200 users, on NODE1" }
   - { label: EVS2, value: "120 users, on NODE2" }
@@ -33,7 +33,9 @@ objectives:
       - - >-
           On NODE1, select “Start” > “All Programs” > “GOexchange” > “GOexchange Setup”. EVS1 is the only
           virtual server that you can select.
-        - In the “GOexchange Console”, click NODE1, select “Action” > “New Job”, and accept the defaults.
+        - >-
+          In the “GOexchange Console”, click NODE1 and select “Action” > “New Job”. Accept the default
+          settings.
         - >-
           Click the job and select “Action” > “Schedule”. Enter 22:00 as the start time and select “Every 30
           days”.
@@ -44,19 +46,21 @@ objectives:
       - >-
         The job takes three hours. Do not move EVS1 during that time. If EVS2 fails over to NODE1, leave it
         there.
-      - - If you scheduled the job after 10:00 PM, click the job and select “Run Now”.
+      - - If it was already past 10:00 PM when you created the schedule, click the job and select “Run Now”.
         - Click “Next event” until the job is complete.
   second:
     title: Complete maintenance on the EVS2 stores
     hints:
       - >-
-        EVS2 was on the same node, and the job was configured for all stores. Open the job report under
-        “History” to see which stores were actually processed.
+        EVS2 was on the same node, and the job was configured for all stores. Under “History”, open the job
+        report to see which stores were actually processed.
       - >-
         GOexchange processes only the virtual server for which it is licensed. You can reassign the license
         to any virtual server on the same node.
       - - If EVS2 is not on NODE1, move it there.
-        - In the GOexchange Console, click NODE1, select “Action” > “License Wizard”, and then select EVS2.
+        - >-
+          In the GOexchange Console, click NODE1 and select “Action” > “License Wizard”. Assign the license to
+          EVS2.
         - >-
           Under “Jobs”, click a job that is configured for “All stores” and select “Run Now”. Wait for the
           job to finish.
@@ -67,7 +71,9 @@ objectives:
       - >-
         Both power cords were unplugged from NODE2. Do not move EVS2 while its maintenance job is running.
       - - On NODE2, connect PSU1 to OUT2 on PDU-A and PSU2 to OUT4 on UPS-A. Then press the power button.
-        - When NODE2 is up, right-click the EVS2 group in Cluster Administrator and select “Move Group”.
+        - >-
+          Wait until NODE2 is up. In Cluster Administrator, right-click the EVS2 group and select “Move
+          Group”.
   next-month:
     title: Make sure that next month’s job covers EVS1
     hints:
@@ -75,15 +81,17 @@ objectives:
       - >-
         The license is still assigned to EVS2, which is no longer on NODE1. The monthly job would stop after
         a minute without processing any stores.
-      - - In the GOexchange Console, click NODE1, select “Action” > “License Wizard”, and then select EVS1.
+      - - >-
+          In the GOexchange Console, click NODE1 and select “Action” > “License Wizard”. Assign the license to
+          EVS1.
         - Under “Schedule”, verify that the job has a recurring schedule and shows no warning.
 lessons:
   - >-
-    GOexchange is installed per node and maintains one virtual server on that node. If another virtual
-    server fails over to the node, the job skips it and still reports success.
+    Each GOexchange installation maintains one virtual server on the local node. If another virtual server
+    fails over to the node, the job skips it and still reports success.
   - >-
-    Jobs and schedules do not fail over. With only one license, EVS2 receives no scheduled maintenance, and
-    EVS1 is skipped whenever it is on NODE2 at the scheduled time.
+    Jobs and schedules do not fail over. Because you have only one license, EVS2 receives no scheduled
+    maintenance. EVS1 is also skipped if it is running on NODE2 at the scheduled time.
   - >-
     The node failure caused a few minutes of downtime, whereas maintenance caused several hours. Even when
     Exchange Server 2003 was current, administrators disagreed about whether a healthy store needs monthly

@@ -1,18 +1,18 @@
 title: Sporadische Störung eingrenzen
 summary: >-
-  Eine Störung tritt alle paar Minuten auf und verschwindet wieder. Unterscheiden Sie sie von harmlosen
-  Warnungen, und ermitteln Sie die defekte Komponente.
+  Eine Störung tritt alle paar Minuten auf und verschwindet wieder. Schließen Sie irrelevante Warnungen aus,
+  und ermitteln Sie die defekte Komponente.
 briefing:
   - >-
-    Situation: Es ist Mittwoch, 10:00 Uhr, und die Elektriker haben gerade den Serverraum verlassen. „Kann
-    sein, dass wir irgendwo angestoßen sind“, sagte einer von ihnen, „aber es läuft ja alles.“ Ihr Kollege
-    Tom schlägt vor, beide Knoten nacheinander neu zu starten.
+    Situation: Es ist Mittwoch, 10:00 Uhr. Die Elektriker haben gerade den Serverraum verlassen. „Kann sein,
+    dass wir irgendwo angestoßen sind“, sagte einer von ihnen, „aber es läuft ja alles.“ Ihr Kollege Tom
+    schlägt vor, beide Knoten nacheinander neu zu starten.
   - >-
     Aufgabe: Achten Sie auf sporadische Störungen. Ermitteln Sie die defekte Komponente, und lassen Sie sie
     von einem Techniker reparieren.
   - >-
-    Vorgaben: Jeder Technikereinsatz dauert 20 Minuten. Beobachten Sie die Störung daher mehrmals, bevor Sie
-    einen Techniker rufen.
+    Vorgaben: Rufen Sie erst einen Techniker, wenn die Störung mehrmals aufgetreten ist. Jeder
+    Technikereinsatz dauert 20 Minuten.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
@@ -28,15 +28,15 @@ objectives:
         Systemprotokollen der Knoten?
       - >-
         Die Ereignisse 1123 und 1122 geben das betroffene Netzwerk an. Wenn während der Störung eine
-        Verbindungs-LED erlischt, stecken Sie das Kabel in einen freien Switchport um. Tritt der Fehler dort
-        ebenfalls auf, ist der Adapter defekt. Wenn alle LEDs weiter leuchten, gehen im Netzwerk Pakete
-        verloren.
+        Verbindungs-LED erlischt, schließen Sie das zugehörige Kabel an einen freien Switchport an. Tritt der
+        Fehler dort ebenfalls auf, ist der Adapter defekt. Wenn alle LEDs weiter leuchten, gehen im Netzwerk
+        Pakete verloren.
       - - >-
           Wenn eine Verbindungs-LED immer wieder erlischt, lassen Sie den zugehörigen Netzwerkadapter von
           einem Techniker reparieren.
         - >-
-          Wenn alle LEDs weiter leuchten, melden Sie dem Techniker, dass das betroffene Netzwerk zwischen
-          den Knoten unterbrochen ist.
+          Wenn alle LEDs weiter leuchten, melden Sie dem Techniker, dass die Verbindung zwischen den Knoten
+          unterbrochen ist. Geben Sie dabei das betroffene Netzwerk an.
         - Belassen Sie EVS1 auf dem fehlerfreien Knoten.
   survive:
     title: Serverausfall überstehen

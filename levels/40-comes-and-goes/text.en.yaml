@@ -1,6 +1,6 @@
 title: Diagnose an intermittent fault
 summary: >-
-  A fault appears every few minutes and then clears. Rule out unrelated warnings and identify the failing
+  A fault occurs every few minutes and then clears. Rule out unrelated warnings and identify the failing
   component.
 briefing:
   - >-
@@ -10,7 +10,8 @@ briefing:
   - >-
     Task: Watch for intermittent faults. Identify the failing component, and call a technician to repair it.
   - >-
-    Constraints: Each technician visit takes 20 minutes, so observe the fault more than once before you call.
+    Constraints: Before you call a technician, wait for the fault to recur so that you can confirm the cause.
+    Each visit takes 20 minutes.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
@@ -24,10 +25,10 @@ objectives:
       - >-
         Ignore events that occur only once. Which events appear repeatedly in the System log on each node?
       - >-
-        Events 1123 and 1122 identify the affected network. If a link light goes out during the fault, move
-        that cable to a free switch port. If the fault continues on the new port, the adapter is failing. If
-        all link lights stay on, the network is dropping frames.
-      - - If a link light keeps going out, call a technician to repair that network adapter.
+        Events 1123 and 1122 identify the affected network. If a link light turns off when the fault occurs,
+        move the corresponding cable to a free switch port. If the fault recurs on the new port, the adapter
+        is defective. If all link lights stay on, the network is dropping frames.
+      - - If a link light repeatedly turns off, call a technician to repair the corresponding network adapter.
         - >-
           If all link lights stay on, call a technician and report that the nodes cannot communicate over
           the affected network.
@@ -75,7 +76,7 @@ tickets:
     says: In case anyone asks, we just restarted DNS. It was down for four seconds.
   noise-router:
     from: Jan Peters, Sales
-    says: Everything went down for a moment, even the internet. Was that your mail server?
+    says: I briefly lost access to everything, even the internet. Was that your mail server?
   failure-power:
     from: Ines Wolff, Executive Office
     says: Outlook says it’s trying to connect.
@@ -84,8 +85,8 @@ tickets:
     says: Outlook is frozen, and I’m not getting an error message.
 tempting:
   restarts-both-nodes: >-
-    Restarting the nodes one at a time causes unnecessary failovers, and the fault returns a few minutes
-    later.
+    Restarting the nodes one at a time causes unnecessary failovers without fixing the problem. The fault
+    recurs a few minutes later.
 lessons:
   - >-
     You can ignore a single event 1123 that is followed by event 1122. If these events recur every few

@@ -7,7 +7,7 @@ briefing:
     Situation: Es ist Donnerstag, 11:30 Uhr. Tom gehört seit einer Woche zu Ihrem Team und ist seit gestern
     Clusteradministrator. „Wenn Exchange Probleme macht, lösen wir einfach ein Failover aus“, sagt er.
     „Dafür ist der Cluster doch da.“
-  - "Aufgabe: Ermitteln und beheben Sie die Ursache der Probleme, die die Benutzer melden."
+  - "Aufgabe: Ermitteln und beheben Sie die Ursache der von den Benutzern gemeldeten Probleme."
   - >-
     Vorgaben: Lesen Sie Toms Nachrichten aufmerksam, denn er sagt nicht immer genau, was er geändert hat.
 plan:
@@ -25,8 +25,8 @@ objectives:
         Server authentifiziert die Benutzer?
       - >-
         Prüfen Sie das Anwendungsprotokoll auf NODE1, und testen Sie mit ping die Verbindung zum
-        Domänencontroller. Verschieben Sie EVS1 nicht, und starten Sie ihn nicht neu, denn ohne Active
-        Directory lässt er sich nicht online schalten.
+        Domänencontroller. Vermeiden Sie es, EVS1 zu verschieben oder neu zu starten. Ohne Active Directory
+        lässt sich die Gruppe nicht wieder online schalten.
       - - Prüfen Sie im Serverraum die Vorder- und Rückseite von DC1.
         - >-
           Schließen Sie das abgezogene Kabel wieder an. DC1 startet automatisch, sobald er mit Strom
@@ -94,8 +94,8 @@ tempting:
 lessons:
   - >-
     Exchange versucht alle fünf Minuten, einen ausgefallenen Domänencontroller zu erreichen. Auch nach der
-    Reparatur schlagen neue Anmeldungen daher bis zum nächsten Versuch fehl.
+    Reparatur schlagen neue Anmeldungen fehl, bis Exchange die Verbindung wiederhergestellt hat.
   - Ohne Domänencontroller kann Exchange eine Zeit lang weiterlaufen, aber nicht starten.
   - >-
-    Während einer Störung sollte nur eine Person für Änderungen zuständig sein. Alle anderen stimmen
-    geplante Eingriffe vorher mit ihr ab.
+    Während einer Störung sollte nur eine Person für Änderungen zuständig sein. Alle anderen Administratoren
+    sollten ihre Eingriffe vorher mit dieser Person abstimmen.

@@ -1,13 +1,13 @@
 title: Some Outlook users cannot connect
 summary: >-
-  Some users cannot access their mailboxes, although the cluster looks healthy. A new colleague with
+  Some users cannot access their mailboxes, although the cluster appears to be healthy. A new colleague with
   administrator rights is eager to help.
 briefing:
   - >-
     Situation: It is 11:30 AM on Thursday. Tom joined your team a week ago and became a cluster
     administrator yesterday. “If anything goes wrong with email, we’ll just fail over,” he says. “That’s
     what the cluster is for.”
-  - "Task: Find and fix the cause of the problems that users report."
+  - "Task: Diagnose and resolve the problems that users report."
   - >-
     Constraints: Read Tom’s messages carefully, because he does not always say exactly what he has changed.
 plan:
@@ -28,15 +28,15 @@ objectives:
         because it cannot start without Active Directory.
       - - In the rack room, inspect the front and back of DC1.
         - >-
-          Reconnect the unplugged cable. DC1 starts automatically when power is restored, and Exchange tries
-          to reconnect to it every five minutes.
+          Reconnect the unplugged cable. DC1 starts automatically when power is restored. Exchange retries the
+          connection every five minutes.
   survive:
     title: Survive a server failure
     hints:
       - After each message from Tom, check whether EVS1 can still fail over to NODE2.
       - >-
-        In Cluster Administrator, check the state of each node. Then check the possible owners in the
-        properties of each resource.
+        In Cluster Administrator, check the state of each node. Then, in the properties of each resource,
+        check the possible owners.
       - - Depending on the state of NODE2, turn it on, start its Cluster service, or resume it.
         - Make sure that both nodes are possible owners of Disk S.
         - If EVS1 is offline, bring it online.
@@ -86,10 +86,9 @@ tempting:
     Active Directory, EVS1 cannot start on either node.
 lessons:
   - >-
-    Exchange tries to reconnect to an unavailable domain controller every five minutes. Even after the
-    repair, new logons fail until the next attempt.
-  - >-
-    Exchange can keep running for a while without a domain controller, but it cannot start without one.
+    If the domain controller is unavailable, Exchange tries to reconnect every five minutes. Even after you
+    repair the domain controller, new logons fail until Exchange reconnects.
+  - Exchange can keep running temporarily without a domain controller, but it cannot start without one.
   - >-
     During an incident, put one person in charge of changes. All other administrators should check with that
     person before they act.
