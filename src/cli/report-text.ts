@@ -1,4 +1,4 @@
-import { describeEvent, lossKey } from '#content';
+import { describeEvent, faultEndParams, lossKey } from '#content';
 import { type DomainEvent, runEvents, type ScoreReport } from '#domain';
 import { english } from '#i18n/english';
 import type { SparedList } from '#session';
@@ -23,7 +23,7 @@ export function reportLines(report: ScoreReport): readonly string[] {
     `Ended           ${clockText(report.endedAtMs)} (seed ${report.seed})`,
     `Downtime        ${userMinutes(report.lostUserMs)} user-minutes`,
     `Par             ${report.floorUserMs === null ? 'unknown' : `${userMinutes(report.floorUserMs)} user-minutes`}`,
-    `Availability    ${percent}% (SLA band: ${report.slaBand})`,
+    `Availability    ${percent}% (SLA tier: ${report.slaBand})`,
     `Time at risk    ${clockText(report.timeAtRiskMs)}`,
     ...(report.takenBack === undefined ? [] : [`Actions undone  ${report.takenBack}`]),
     'Objectives',
@@ -47,9 +47,11 @@ export function reportLines(report: ScoreReport): readonly string[] {
 export function sparedLines(spared: SparedList): readonly string[] {
   const lines = spared.map((one) => {
     const parts = one.weakness === 'all' ? one.parts : [one];
-    const what = parts.map(({ weakness, subject }) => `${weakness} ${subject}`).join(', ');
+    const what = parts
+      .map(({ weakness, subject }) => english(`debrief:spared.weakness.${weakness}`, { subject }))
+      .join('; ');
     const minutes = userMinutes(one.without * 60_000).padStart(6);
-    return `  ${clockText(Math.max(0, one.since))}  ${minutes}  ${one.weakness === 'all' ? 'all: ' : ''}${what}`;
+    return `  ${clockText(Math.max(0, one.since))}  ${minutes}  ${one.weakness === 'all' ? 'Combined: ' : ''}${what}`;
   });
   return lines.length === 0 ? [] : ['Downtime if each weakness had been fixed (user-minutes)', ...lines];
 }
@@ -58,5 +60,8 @@ export function sparedLines(spared: SparedList): readonly string[] {
 export function timelineLines(events: readonly DomainEvent[]): readonly string[] {
   return runEvents(events)
     .filter((event) => event.severity !== 'debug')
-    .map((event) => `  ${clockText(event.at)}  ${describeEvent(event, english)}`);
+    .map((event) => {
+      const text = describeEvent(event, english, faultEndParams(event, events, english));
+      return `  ${clockText(event.at)}  ${text}`;
+    });
 }

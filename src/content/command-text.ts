@@ -133,7 +133,8 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
     application === null ? group : `${group}, ${application.resource}`,
   installServicePack: ({ node, pack }) => `${node}, SP${pack}`,
   installWindowsComponents: ({ node }) => node,
-  setServiceStartType: ({ node, service, startType }) => `${node}, ${toTarget(service, startType)}`,
+  setServiceStartType: ({ node, service, startType }, _, translate) =>
+    `${node}, ${toTarget(service, valueText('startType', startType, translate))}`,
   createNlbCluster: ({ name, node }) => `${name} (${node})`,
   addNlbHost: ({ node }) => node,
   deleteNlbHost: ({ node }) => node,

@@ -23,9 +23,11 @@ export function describeLevelError(
   const example = typeof format === 'string' ? translate(`levels-schema:format.${format}`, {}) : '';
   const reason = error.because === undefined ? '' : describeReason(error.because, translate);
   const params = { reason, ...error.params, example };
+  // `device.place` has two causes. If no other device is in the way, the rack is not tall enough.
+  const variant = error.code === 'device.place' && error.params.other === '' ? '.aboveRack' : '';
   return {
-    message: translate(`levels-schema:error.${error.code}.message`, params),
-    remedy: translate(`levels-schema:error.${error.code}.remedy`, params),
+    message: translate(`levels-schema:error.${error.code}${variant}.message`, params),
+    remedy: translate(`levels-schema:error.${error.code}${variant}.remedy`, params),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { CommandType, DomainEvent, DomainEventType, ReasonCode } from '#domain';
-import type { Translate } from '#i18n';
+import type { Resources, Translate } from '#i18n';
 import { commandKey } from './command-text.ts';
 import type { Complete, KeyOf } from './message-key.ts';
 import { reasonKey } from './reason-text.ts';
@@ -44,19 +44,55 @@ export function eventParams(event: DomainEvent, translate: Translate): Record<st
     params.reason = translate(reasonKey(event.data.reason as ReasonCode), {});
   }
   if (event.type === 'job.failed') params.reason = jobReason(event.data.reason, translate);
+  // The `healFault` command records the fault kind in `fault`.
+  const faultKind = 'faultKind' in event.data ? event.data.faultKind : params.fault;
+  if (faultKind === 'disk') params.hit = translate('events:value.drive', { letter: String(params.hit) });
   return params;
+}
+
+/**
+ * Returns parameter overrides for an event that ends a fault. Such an event omits the fault kind, which is
+ * needed to distinguish drive S from a node named S, so the target is taken from the start of the fault.
+ */
+export function faultEndParams(
+  event: DomainEvent,
+  events: readonly DomainEvent[],
+  translate: Translate,
+): Readonly<Record<string, string>> {
+  if (event.type !== 'fault.healed' && event.type !== 'fault.passed') return {};
+  const { fault, hit } = event.data;
+  const start = events.find(
+    ({ type, data }) => type === 'fault.struck' && data.fault === fault && data.hit === hit,
+  );
+  return start === undefined ? {} : { hit: String(eventParams(start, translate).hit) };
 }
 
 function topState(path: string): string {
   return path.split('.')[0] ?? path;
 }
 
+/** The job failure codes that have their own text under `events:value.jobReason`. */
+const jobReasons: Readonly<Record<string, keyof Resources['events']['value']['jobReason']>> = {
+  computerStopped: 'computerStopped',
+  cancelled: 'cancelled',
+  mountHostGone: 'mountHostGone',
+  diskNotFound: 'diskNotFound',
+  diskHeldByCluster: 'diskHeldByCluster',
+  'backup.mediaMissing': 'mediaMissing',
+  'backup.unknown': 'backupUnknown',
+  'restore.mediaUnreachable': 'mediaUnreachable',
+  'exchange.evsStillThere': 'evsStillThere',
+};
+
 /**
- * Localizes a job's failure reason, which is either a command rejection code or one of three job-specific
- * reasons.
+ * Localizes a job's failure reason, which is either a job-specific code or a command rejection code. The
+ * event records only the code, so a general message replaces any rejection message that needs parameters.
  */
 function jobReason(reason: string, translate: Translate): string {
-  if (reason === 'computerStopped' || reason === 'cancelled' || reason === 'mountHostGone')
-    return translate(`events:value.jobReason.${reason}`, {});
-  return reason.includes('.') ? translate(reasonKey(reason as ReasonCode), {}) : reason;
+  const key = jobReasons[reason];
+  if (key === undefined && reason.includes('.')) {
+    const text = translate(reasonKey(reason as ReasonCode), {});
+    if (!text.includes('{{')) return text;
+  }
+  return translate(`events:value.jobReason.${key ?? 'other'}`, {});
 }

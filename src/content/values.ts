@@ -1,6 +1,7 @@
 import type {
   BackupKind,
   CableKind,
+  CommandOf,
   ExchangeRole,
   FaultKind,
   Job,
@@ -31,6 +32,7 @@ type Wanted =
   | `exchangeRole.${ExchangeRole | 'none'}`
   | `serverRole.${ServerRole}`
   | `maintenanceResult.${MaintenanceResult}`
+  | `startType.${CommandOf<'setServiceStartType'>['startType']}`
   | `loss.${LossKind}`;
 
 const complete: Complete<Wanted, ValueKey> = true;
@@ -68,6 +70,7 @@ const wholeLists = [
   'exchangeRole',
   'serverRole',
   'maintenanceResult',
+  'startType',
 ];
 
 const models = [

@@ -1,5 +1,6 @@
 import clusterLog from './locales/en/cluster-log.json' with { type: 'json' };
 import commands from './locales/en/commands.json' with { type: 'json' };
+import debrief from './locales/en/debrief.json' with { type: 'json' };
 import eventReference from './locales/en/event-reference.json' with { type: 'json' };
 import events from './locales/en/events.json' with { type: 'json' };
 import levelsSchema from './locales/en/levels-schema.json' with { type: 'json' };
@@ -10,6 +11,7 @@ import type { Translate } from './translate.ts';
 const namespaces: Readonly<Record<string, MessageTree>> = {
   'cluster-log': clusterLog,
   commands,
+  debrief,
   'event-reference': eventReference,
   events,
   'levels-schema': levelsSchema,

@@ -78,8 +78,8 @@ describe('texts', { timeout: 180_000 }, () => {
 
   it('say in words what was refused and why', () => {
     const reason = { reason: 'port.occupied', params: { port: 'NODE1/nic1' } } as const;
-    expect(describeReason(reason, english)).toBe('There already is a plug in NIC1 of NODE1.');
+    expect(describeReason(reason, english)).toBe('A cable is already connected to NIC1 of NODE1.');
     const missing = { reason: 'parameter.missing', params: { parameter: 'mask' } } as const;
-    expect(describeReason(missing, english)).toBe('This is still missing: subnet mask.');
+    expect(describeReason(missing, english)).toBe('Specify the subnet mask.');
   });
 });
