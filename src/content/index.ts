@@ -7,6 +7,7 @@ export { jobWords } from './job-words.ts';
 export { keptName, keptPath, ownName, ownPath, withOwnNames } from './own-names.ts';
 export { type PagerCard, type PagerTone, pagerCard } from './pager.ts';
 export { analysisKey, describeReason, reasonKey } from './reason-text.ts';
+export { portWords } from './port-words.ts';
 export { targetName } from './target-name.ts';
 export { lossKey, valueText } from './values.ts';
 export {

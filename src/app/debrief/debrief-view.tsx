@@ -48,7 +48,7 @@ export function DebriefView({ session, back }: { readonly session: Session; read
   const title = useLevelTitle(session.level.id);
   const text = levelTextOf(session.level, i18n.language, world);
   const titleOf = (id: string) => text?.objectives[id]?.title ?? id;
-  const words = eventWords(session.log(), titleOf);
+  const words = eventWords(session.log(), session.frame().world.events, titleOf);
   const twists = twistsMet(session.level, world);
   const { search, reference } = useReplays(session);
   return (
@@ -76,7 +76,7 @@ export function DebriefView({ session, back }: { readonly session: Session; read
             onAt={setAt}
             words={words}
             reference={reference}
-            referenceWords={eventWords(reference?.log ?? [], titleOf)}
+            referenceWords={eventWords(reference?.log ?? [], reference?.events ?? [], titleOf)}
           />
         </section>
         {at >= (session.base?.world.now ?? 0) && (

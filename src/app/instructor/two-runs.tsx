@@ -77,7 +77,12 @@ function OneOfTwo(props: {
   const world = useMemo(() => session.worldAt(ms(Math.min(at, last.now))), [session, at, last]);
   const text = levelTextOf(session.level, i18n.language, last);
   const words = useMemo(
-    () => eventWords(session.log(), (objective) => text?.objectives[objective]?.title ?? objective),
+    () =>
+      eventWords(
+        session.log(),
+        session.frame().world.events,
+        (objective) => text?.objectives[objective]?.title ?? objective,
+      ),
     [session, text],
   );
   return (

@@ -1,7 +1,7 @@
 import { stock } from 'virtual:items';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { describeCommand } from '#content';
+import { describeCommand, portWords, targetName } from '#content';
 import type { Command } from '#domain';
 import { formatDuration, textsFor, translate } from '#i18n';
 import { foresee, type GivenRoom, type Step, spanMs, stepsIn } from '#scenarios';
@@ -92,8 +92,7 @@ function wordsOf(step: Step, commands: readonly Command[], t: Words): string {
 function inWords(command: Command): string {
   if (command.type !== 'injectFault' && command.type !== 'healFault')
     return describeCommand(command, translate);
-  const { kind: _, ...target } = command.target;
-  const hit = Object.values(target).find((value) => typeof value === 'string') ?? '';
+  const hit = targetName(command.target, (port) => portWords(port, translate));
   const fault = [translate(`events:value.faultKind.${command.fault}`, {}), hit].filter(Boolean).join(', ');
   return translate(command.type === 'injectFault' ? 'practice:try.fault' : 'practice:try.heal', { fault });
 }
