@@ -3,22 +3,22 @@ import { describe, expect, it } from 'vitest';
 import { inChapters } from '../../../src/app/screens/course/chapters.ts';
 import { compileWith, fileText } from '../../levels/support.ts';
 
-/** The floor plan has four rows of ten places. */
+/** The course map has room for six rows of ten levels. */
 const PLAN = { rows: 6, places: 10 };
 
-describe('chapters of the course', () => {
-  it('hold every level of the product, and no more than a row has places', () => {
+describe('course chapters', () => {
+  it('include every built-in level and fit on the course map', () => {
     const chapters = inChapters(levelIndex);
     expect(chapters.flatMap(({ levels }) => levels)).toHaveLength(levelIndex.length);
     expect(chapters.length).toBeLessThanOrEqual(PLAN.rows);
     for (const { id, levels } of chapters) expect(levels.length, id).toBeLessThanOrEqual(PLAN.places);
   });
 
-  it.each(levelIndex)('$id names its own', ({ id }) => {
+  it.each(levelIndex)('$id declares its chapter', ({ id }) => {
     expect(fileText('level', id)).toMatch(/^chapter: /m);
   });
 
-  it('may be left out by a level of somebody’s own, and must be one of the course', () => {
+  it('are optional in a level file, but must exist if specified', () => {
     const text = fileText('level');
     expect(compileWith('level', text.replace(/chapter: .*\n/, '')).errors).toEqual([]);
     const wrong = compileWith('level', text.replace('chapter: foundation', 'chapter: fundation'));

@@ -14,7 +14,7 @@ const say = (n: number, at: number | null): Order => ({
   say: `Message ${n}`,
 });
 
-it('what a trainer has planned to say is said at its minute, also to who comes later', () => {
+it('delivers instructor messages at their scheduled time, even to trainees who join late', () => {
   const session = createSession({ level: levelCalled('06-somebody-elses-cluster'), seed: 1 });
   const dealings = deal(session, [say(1, 600_000), say(2, null)], () => {});
   const heard = () => dealings.said.get().map(({ n }) => n);
@@ -27,7 +27,7 @@ it('what a trainer has planned to say is said at its minute, also to who comes l
   expect(heard()).toEqual([2, 3, 1]);
 });
 
-it('what a trainer takes back before its minute is not said', () => {
+it('does not deliver a message that the instructor withdraws before it is due', () => {
   const session = createSession({ level: levelCalled('06-somebody-elses-cluster'), seed: 1 });
   const withdraw = (n: number, which: number): Order => ({
     n,
@@ -43,7 +43,7 @@ it('what a trainer takes back before its minute is not said', () => {
   expect(dealings.said.get().map(({ n }) => n)).toEqual([3]);
 });
 
-it('the trainer learns whether his question for the keyboard was answered', () => {
+it('reports whether the trainee accepted or declined a remote control request', () => {
   const session = createSession({ level: levelCalled('06-somebody-elses-cluster'), seed: 1 });
   const told: object[] = [];
   const dealings = deal(session, [], (state) => told.push(state));

@@ -14,7 +14,7 @@ it.each([
   ['@a', `"'@a"`],
   ['-', `"'-"`],
   ['Anna "B"; C', '"Anna ""B""; C"'],
-])('a spreadsheet shows the name %s as it is', (name, cell) => {
+])('escapes the name %s so that a spreadsheet shows it as text', (name, cell) => {
   expect(cellOf(name)).toBe(cell);
 });
 
@@ -46,7 +46,7 @@ const desk = (name: string, change: Partial<DeskOverview>): DeskOverview => ({
   ...change,
 });
 
-it('whoever needs help first stands on top', () => {
+it('sorts desks by how urgently they need help', () => {
   const desks = [
     desk('fine', {}),
     desk('outage', { row: { ...row, withoutMail: 4, lostUserMs: 5 } }),
@@ -63,7 +63,7 @@ it('whoever needs help first stands on top', () => {
   ]);
 });
 
-it('the orders of a class are a lesson that another class can take over', async () => {
+it('exports instructor commands as a lesson that another class can import', async () => {
   const strike = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
   const orders = [
     { n: 1, id: 'a', to: 'all', at: 600_000, given: 5000, do: strike },
@@ -85,14 +85,14 @@ it.each([
   ['- minute: 3\n  say: a\n- minute: x\n  say: b', 3],
   ['- { minute: 1, fault: powr, target: { kind: node, node: A } }', 1],
   ['- minute: 1\n say: [', 2],
-])('a lesson that is none says in which line: %j', async (text, line) => {
+])('reports the line number of the error in an invalid lesson: %j', async (text, line) => {
   expect(await readLesson(new File([text], 'lesson.yaml'), levelOne())).toMatchObject({
     orders: [],
     errors: [{ line }],
   });
 });
 
-it('what failed in a lesson is planned in the level that is made of it', () => {
+it('converts lesson faults to scheduled faults in a level file', () => {
   const level =
     'id: 31-x\nfaults:\n  - { id: first, kind: power, target: { kind: ownerOfEvs }, delay: [1m, 2m] }\n';
   const target = { kind: 'node', node: 'NODE1' } as const;

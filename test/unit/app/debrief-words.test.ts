@@ -18,22 +18,22 @@ const failure = [
   event(7, 8200, 'interface.failed', { node: 'NODE1', network: 'Public', on: 'NODE2' }),
 ];
 
-describe('the instant of a failure', () => {
-  it('is told by the fault, not by what a machine believes of itself', () => {
+describe('timeline marks for a failure', () => {
+  it('report the fault rather than the resulting state changes', () => {
     expect(newsAt(timelineMarks(failure), 1000)?.event.id).toBe(1);
     expect(newsAt(timelineMarks(failure), 500)).toBeUndefined();
   });
 
-  it('tells once what each member notes in its own log', () => {
+  it('show an event once even if several nodes log it', () => {
     const types = timelineMarks(failure).map((mark) => mark.event.type);
     expect(types.filter((type) => type === 'interface.failed')).toHaveLength(1);
   });
 });
 
-describe('what a mark means', () => {
+describe('timeline mark tone', () => {
   const toneOf = (one: DomainEvent) => timelineMarks([one]).map(({ lane, tone }) => `${lane} ${tone}`)[0];
 
-  it('is told by what it is for the users, not by its row', () => {
+  it('depends on the effect on users, not on the lane', () => {
     const users = (type: string, severity: string) =>
       ({ ...event(1, 0, type, { outcome: 'lost' }), severity }) as DomainEvent;
     expect(toneOf(users('users.lost', 'error'))).toBe('users harm');
@@ -43,23 +43,23 @@ describe('what a mark means', () => {
     expect(toneOf(event(1, 0, 'fault.healed', { hit: 'NODE1' }))).toBe('fault good');
   });
 
-  it('is no fault when a computer starts or shuts down as it should', () => {
+  it('does not indicate a fault for a normal startup or shutdown', () => {
     expect(toneOf(event(1, 0, 'computer.started', { node: 'NODE1' }))).toBe('cluster work');
     expect(toneOf(event(1, 0, 'computer.shutDown', { node: 'NODE1' }))).toBe('cluster work');
     expect(toneOf(event(1, 0, 'computer.died', { node: 'NODE1' }))).toBe('fault harm');
   });
 });
 
-describe('the words of deeds', () => {
+describe('command and event descriptions', () => {
   const words = ((key: string, params: object) => `${key} ${JSON.stringify(params)}`) as unknown as Translate;
 
-  it('name what a deed was about', () => {
+  it('name the target of a command', () => {
     const plug = { type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/1' } as const;
     expect(describeCommand(plug, english)).toBe('Plug in a cable: NIC1 of NODE1 – port 1 of LAN-SW1');
     expect(describeCommand({ type: 'moveGroup', group: 'EVS1', to: '' }, words)).toMatch(/: EVS1$/);
   });
 
-  it('do not double the colon of a disk', () => {
+  it('do not repeat the colon after a drive letter', () => {
     const line = (() => 'Disk Q:: Offline → Online') as unknown as Translate;
     expect(describeEvent(failure[1] as DomainEvent, line)).toBe('Disk Q: Offline → Online');
   });

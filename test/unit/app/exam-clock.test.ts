@@ -11,9 +11,9 @@ const start = (name: string, saveAndReturn: boolean) =>
 const moveWall = (ms: number) => vi.setSystemTime(Date.now() + ms);
 
 it.each([
-  ['stands', moveWall],
+  ['pauses', moveWall],
   ['runs', (ms: number) => vi.advanceTimersByTime(ms)],
-])('sleep counts like being away, where the clock of the page %s meanwhile', (name, sleep) => {
+])('treats system sleep as leaving the exam when the page clock %s during sleep', (name, sleep) => {
   const clocks = [start(`${name} strict`, false), start(`${name} free`, true)];
   vi.advanceTimersByTime(60_000);
   expect(clocks.map((clock) => clock.usedMs())).toEqual([60_000, 60_000]);
@@ -21,7 +21,7 @@ it.each([
   expect(clocks.map((clock) => clock.usedMs())).toEqual([HOUR + 60_000, 60_000]);
 });
 
-it('a clock that is set back gains nothing, and costs nothing when it is set right again', () => {
+it('is unaffected when the system clock is set back and then corrected', () => {
   const clock = start('set back', false);
   moveWall(-HOUR);
   vi.advanceTimersByTime(1000);
@@ -33,7 +33,7 @@ it('a clock that is set back gains nothing, and costs nothing when it is set rig
 it.each([
   [false, HOUR + 3000],
   [true, 1000],
-])('elsewhere in the game, with saveAndReturn %s, the time comes to %i ms', (mayLeave, used) => {
+])('after leaving the exam page with saveAndReturn %s, reports %i ms used', (mayLeave, used) => {
   const clock = start(`left ${mayLeave}`, mayLeave);
   vi.advanceTimersByTime(1000);
   clock.leave();
@@ -42,7 +42,7 @@ it.each([
   expect(start(`left ${mayLeave}`, mayLeave).usedMs()).toBe(used);
 });
 
-it('the time without a page counts by the clock on the wall', () => {
+it('uses the system clock to measure the time during which the page was closed', () => {
   const kept = { usedMs: 1000, seenAt: Date.now() - 9000 };
   expect(startClock({ saveAndReturn: false }, 'no page', kept).usedMs()).toBe(10_000);
 });

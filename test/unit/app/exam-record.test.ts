@@ -15,21 +15,21 @@ const begun: ExamRecord = {
 };
 const answer = { act: 'answer', answer: ['x'] } as const;
 
-describe('what is kept of an exam', () => {
-  it('comes back as it was, and nonsense is as good as nothing', () => {
+describe('stored exam record', () => {
+  it('survives a JSON round trip, and is empty if the data is invalid', () => {
     expect(parseRecord(JSON.parse(JSON.stringify(begun)))).toEqual(begun);
     const nothing = { version: 1, begun: [], running: null, past: [] };
     const broken = { ...begun, begun: 'x', past: [1], running: { ...begun.running, sitting: {} } };
     for (const value of [undefined, 7, broken]) expect(parseRecord(value)).toEqual(nothing);
   });
 
-  it('never has less time used than before, whichever tab says so', () => {
+  it('never reduces the time used, even if another tab reports less', () => {
     const { running } = afterTime(begun, exam, { usedMs: MINUTE, seenAt: 5 }, answer);
     expect(running).toMatchObject({ usedMs: 2 * MINUTE, seenAt: 5 });
     expect(running?.sitting.tasks[0]).toMatchObject({ answer: ['x'], at: 2 * MINUTE });
   });
 
-  it('ends with what was answered when time is up', () => {
+  it('finishes with the answers submitted before the time limit', () => {
     const answered = afterTime(begun, exam, { usedMs: 19 * MINUTE, seenAt: 1 }, answer);
     const late = afterTime(
       answered,

@@ -33,7 +33,7 @@ const row = (
   ...change,
 });
 
-it('who needs the trainer stands above who is at work, and who has ended below', () => {
+it('lists candidates who need attention first, then active and finished candidates', () => {
   const rows = [
     row('ended', { points: 800 }, { isOver: true }),
     row('working'),
@@ -58,7 +58,7 @@ it('who needs the trainer stands above who is at work, and who has ended below',
   ]);
 });
 
-it('the results are a table in which no name is a formula', () => {
+it('exports results as CSV and escapes names that look like formulas', () => {
   const candidates = [row('=Anna', { points: 946, isPassed: true }, { isOver: true }), row('Bert')];
   const t = ((key: string) => key.split('.').at(-1)) as unknown as TFunction<'class'>;
   const text = examResultsOf({ candidates, clock: CLOCK } as unknown as HeldOverview, t);

@@ -2,7 +2,7 @@ import type { PageId } from '../../../src/app/handbook/pages.ts';
 
 type Terms = { readonly [Page in PageId]?: string };
 
-/** The words of the trade, by where one meets them, under the page that explains them. */
+/** Technical terms, grouped by topic and then by the handbook page that explains them. */
 export const englishTerms: Readonly<Record<string, Terms>> = {
   'the glossary (G-20 to G-32)': {
     node: 'Node',
@@ -96,7 +96,7 @@ export const englishTerms: Readonly<Record<string, Terms>> = {
   today: { cluster: 'failover cluster', evs: 'DAG', group: 'role', 'cluster-exe': 'PowerShell' },
 };
 
-/** The glossary in German, and the English words that Germans use for it. */
+/** German glossary terms and common English loanwords, keyed by handbook page. */
 export const germanTerms: Terms = {
   node: 'Knoten',
   resource: 'Ressource',

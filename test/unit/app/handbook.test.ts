@@ -14,7 +14,7 @@ import { englishTerms, germanTerms } from './handbook-terms.ts';
 
 const find = (wanted: string, texts = en) => search(wanted, (id, part) => texts.page[id][part]);
 
-/** The terms whose page is not the first that the search offers. */
+/** Returns the terms whose expected page is not the first search result. */
 const misled = (terms: typeof germanTerms, texts = en) =>
   Object.entries(terms).flatMap(([page, list]) =>
     list.split(', ').flatMap((term) => {
@@ -23,7 +23,7 @@ const misled = (terms: typeof germanTerms, texts = en) =>
     }),
   );
 
-/** Enters a room and does its acts, as the panel does. */
+/** Opens a handbook sandbox and performs its actions, as the handbook panel does. */
 function played(id: RoomId) {
   const built = openPageRoom(pageRooms[id]);
   if (!built.ok) throw new Error(built.error);
@@ -34,59 +34,63 @@ function played(id: RoomId) {
   return { wrong, world: session.frame().world, lab: built.value, log: session.log() };
 }
 
-describe('the handbook', () => {
-  it('lists every page once, and uses every section, room and drawing', () => {
+describe('handbook', () => {
+  it('lists every page once and uses every section, sandbox and diagram', () => {
     expect(pages.map(({ id }) => id).sort()).toEqual(Object.keys(en.page).sort());
     expect(new Set(pages.map(({ section }) => section))).toEqual(new Set(Object.keys(en.section)));
     expect(new Set(pages.map(({ room }) => room))).toEqual(new Set(Object.keys(pageRooms)));
     expect(new Set(pages.flatMap(({ drawn = [] }) => drawn))).toEqual(new Set(Object.keys(en.drawing)));
   });
 
-  it('keeps the ids of facts out of its texts', () => {
+  it('contains no fact IDs in its text', () => {
     expect(JSON.stringify([en, de]).match(/\b[A-Z]{1,2}-\d+\b/g)).toBeNull();
   });
 });
 
-describe('its search', () => {
-  it.each(Object.entries(englishTerms))('leads first to the page of each term of %s', (_, terms) => {
+describe('handbook search', () => {
+  it.each(Object.entries(englishTerms))('ranks the correct page first for each term from %s', (_, terms) => {
     expect(misled(terms)).toEqual([]);
   });
 
-  it('does so in German', () => {
+  it('ranks the correct page first for each German term', () => {
     expect(misled(germanTerms, de)).toEqual([]);
   });
 
-  it('finds an event by its number, and a word in spite of accents and soft hyphens', () => {
+  it('finds events by ID and ignores accents and soft hyphens', () => {
     expect(find('1135')[0]?.id).toBe('regroup');
     expect(find('abhangigkeit', de)[0]?.id).toBe('dependency');
     expect(find('Hauptknotensatz', de).map(({ id }) => id)).toContain('quorum');
   });
 
-  it('wants all words, and shows the sentence that has them', () => {
+  it('requires all search terms and shows the matching sentence', () => {
     expect(find('quorum banana')).toEqual([]);
-    expect(find('brain split')[0]?.sentence).toMatch(/^That prevents a split brain:/);
+    expect(find('brain split')[0]?.sentence).toMatch(/^This prevents a split-brain condition,/);
   });
 });
 
-describe('its rooms', () => {
-  it.each(Object.keys(pageRooms) as RoomId[])('%s is as its text says, before and after each act', (id) => {
-    expect(played(id).wrong).toEqual([]);
-    const { acts, holds } = pageRooms[id];
-    expect(holds).not.toEqual([]);
-    for (const act of acts) expect(act.some((step) => step.within ?? step.always ?? step.refused)).toBe(true);
-    for (const texts of [en, de]) expect(texts.room[id].acts.split('\n')).toHaveLength(acts.length);
-  });
+describe('handbook sandboxes', () => {
+  it.each(Object.keys(pageRooms) as RoomId[])(
+    '%s is in the described state before and after each action',
+    (id) => {
+      expect(played(id).wrong).toEqual([]);
+      const { acts, holds } = pageRooms[id];
+      expect(holds).not.toEqual([]);
+      for (const act of acts)
+        expect(act.some((step) => step.within ?? step.always ?? step.refused)).toBe(true);
+      for (const texts of [en, de]) expect(texts.room[id].acts.split('\n')).toHaveLength(acts.length);
+    },
+  );
 
-  it('are not entered when they are otherwise', () => {
+  it('fail to open if their preconditions are not met', () => {
     expect(openPageRoom({ ...pageRooms.logDrive, before: [] }).ok).toBe(false);
   });
 
-  it('go on after a reload, also where they have a past', () => {
+  it('resume after a reload, even if they have setup steps', () => {
     const { world, lab, log } = played('failback');
     expect(trialSession('failback', lab, {}, { at: world.now, log }).frame().world).toEqual(world);
   });
 
-  it('fail over in the seconds that table and drawing name', () => {
+  it('fail over with the timing shown in the table and diagram', () => {
     const events = played('seconds').world.events.filter(({ at }) => at > 0);
     const first = (type: string, ...values: string[]) =>
       events.find(
@@ -105,8 +109,8 @@ describe('its rooms', () => {
   });
 });
 
-describe('links into it', () => {
-  it('lead from each event that has an entry in the reference to one page on its subject', () => {
+describe('links to the handbook', () => {
+  it('map each documented event to exactly one page', () => {
     const keys = Array.from({ length: 100 }, (_, number) => referencedEvents(`V-${number}`))
       .flat()
       .map(({ key }) => key);
@@ -118,7 +122,7 @@ describe('links into it', () => {
     expect(pageOfTopic({ kind: 'event', id: 'EventLog 6013' })).toBe('events');
   });
 
-  it('lead from a run to its weaknesses, its faults and what followed, not to how it was built', () => {
+  it("cover a run's weaknesses, faults and their effects, but not its setup steps", () => {
     expect(pagesOfRun(played('service').world, ['nodePaused'])).toEqual([
       'node-states',
       'cluster-service',

@@ -61,7 +61,7 @@ function run(levelId: string, updatedAt: number): RunRecord {
 }
 
 describe('settings', () => {
-  it('survive being kept', () => {
+  it('survive a storage round trip', () => {
     const changed = {
       ...defaultSettings,
       theme: 'contrast' as const,
@@ -88,7 +88,7 @@ describe('progress', () => {
     expect(progressIn(lost, level)).toEqual({ medal: 'silver', bestLostUserMs: 900, runs: 3, wins: 2 });
   });
 
-  it('is only added to by an import', () => {
+  it('never gets worse after an import', () => {
     const mine = withRun(noProgress, level, report('won', 'gold', 500));
     const theirs = withRun(noProgress, level, report('won', 'bronze', 400));
     expect(progressIn(mergeProgress(mine, theirs), level)).toMatchObject({
@@ -98,7 +98,7 @@ describe('progress', () => {
     expect(mergeProgress(mine, noProgress)).toEqual(mine);
   });
 
-  it('reads nonsense as nothing', () => {
+  it('discards invalid stored data', () => {
     expect(parseProgress({ levels: { a: 5, b: { medal: 'platinum', runs: -1, wins: 2.5 } } })).toEqual({
       version: 1,
       levels: { b: { medal: 'none', bestLostUserMs: null, runs: 0, wins: 0 } },
@@ -107,8 +107,8 @@ describe('progress', () => {
   });
 });
 
-describe('runs', () => {
-  it('come back as they were kept, the newest first', async () => {
+describe('saved runs', () => {
+  it('load unchanged, newest first', async () => {
     const keeper = memoryKeeper();
     await writeRun(keeper, run('a', 1));
     await writeRun(keeper, run('b', 2));
@@ -117,7 +117,7 @@ describe('runs', () => {
     expect(seedOfRun(run('a', 1))).toBe(7);
   });
 
-  it('are put aside, not deleted', async () => {
+  it('are moved to a backup key instead of being deleted', async () => {
     const keeper = memoryKeeper();
     await writeRun(keeper, run(level, 1));
     await setAsideRun(keeper, level);
@@ -127,15 +127,15 @@ describe('runs', () => {
     expect(await keeper.read(aside ?? '')).toEqual(run(level, 1));
   });
 
-  it('hand a damaged record on, so that opening it can say what is wrong', async () => {
+  it('pass a corrupt record through so that opening it reports the error', async () => {
     const keeper = memoryKeeper();
     await keeper.write(`run:${level}`, '{"cut off');
     expect(await readRun(keeper, level)).toMatchObject({ save: '{"cut off', outcome: 'running' });
   });
 });
 
-describe('the file of progress', () => {
-  it('holds everything and is read back whole', () => {
+describe('progress file', () => {
+  it('preserves settings, progress and runs in a round trip', () => {
     const progress = withRun(noProgress, level, report('won', 'gold', 5));
     const file = makeProgressFile(defaultSettings, progress, [run(level, 3)]);
     const read: unknown = JSON.parse(JSON.stringify(file));
@@ -143,7 +143,7 @@ describe('the file of progress', () => {
     expect(parseProgressFile(read)).toEqual(file);
   });
 
-  it('of another version is refused', () => {
+  it('is rejected if its version or format is unsupported', () => {
     expect(parseProgressFile({ format: 'cluster-room-progress', version: 2 })).toBeNull();
     expect(isProgressFile({ format: 'cluster-room-save' })).toBe(false);
   });

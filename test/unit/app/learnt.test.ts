@@ -6,7 +6,7 @@ const item = (id: string): PracticeItem => ({ id, kind: 'single', objective: 'o'
 const items = [item('a'), item('b'), item('c')];
 const day = 24 * 3_600_000;
 
-it('what was missed comes back before what was known', () => {
+it('schedules a missed question sooner than a correctly answered one', () => {
   const now = new Date(2026, 0, 1);
   let learnt = withAnswer(parseLearnt(undefined), 'a', true, now);
   for (const later of [1, 3]) learnt = withAnswer(learnt, 'a', true, new Date(now.getTime() + later * day));
@@ -17,7 +17,7 @@ it('what was missed comes back before what was known', () => {
   expect(standing.known).toBe(1);
 });
 
-it('what is kept survives as JSON, and what makes no sense is new again', () => {
+it('restores cards from JSON and discards invalid ones', () => {
   const now = new Date(2026, 0, 1);
   const learnt = withAnswer(parseLearnt(null), 'a', false, now);
   const read = parseLearnt({

@@ -4,25 +4,25 @@ import { createSession } from '#session';
 import { levelTextOf } from '../../../src/app/game/level-text.ts';
 import { loadLevel } from '../../../src/cli/load-level.ts';
 
-describe('what a level says of a run', () => {
+describe('run-specific level text', () => {
   const level = loadLevel('03-one-road-too-few');
   if (!level.ok) throw new Error('the level cannot be loaded');
   const session = createSession({ level: level.value, seed: 1 });
   const title = (language: string): string | undefined =>
     levelTextOf(level.value, language, session.frame().world)?.objectives.node?.title;
 
-  test('names the node that was hit, not the one that the author expected', () => {
-    expect(title('en')).toBe('The node with the mail has failed and the users have mail again');
+  test('names the node that actually failed, not the one that the author expected', () => {
+    expect(title('en')).toBe('Survive the failure of the active node');
     session.submit({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
     session.submit({ type: 'setNetworkProperties', network: 'Public', role: 'all' });
     session.advanceTo(ms(minutes(160)));
-    expect(title('en')).toBe('NODE2 has failed and the users have mail again');
-    expect(title('de')).toBe('NODE2 ist ausgefallen, und die Benutzer haben wieder Mail');
+    expect(title('en')).toBe('Survive the failure of NODE2');
+    expect(title('de')).toBe('Serverausfall überstehen (NODE2)');
     const hints = levelTextOf(level.value, 'en', session.frame().world)?.objectives.node?.hints;
-    expect(hints?.[1]).toBe('Watch EVS1 in Cluster Administrator of NODE1.');
+    expect(hints?.[1]).toBe('In Cluster Administrator on NODE1, watch EVS1 fail over.');
   });
 
-  test('leaves it open where no run is', () => {
-    expect(levelTextOf(level.value, 'en')?.objectives.node?.title).toMatch(/^The node with the mail/);
+  test('uses a generic description outside a run', () => {
+    expect(levelTextOf(level.value, 'en')?.objectives.node?.title).toMatch(/the active node$/);
   });
 });

@@ -5,7 +5,7 @@ import { inSight, type PagerMessage } from '../../../src/app/pager/pager-cards.t
 import { type Moment, momentIn } from '../../../src/app/play/moments/moments.ts';
 import { loadLevel } from '../../../src/cli/load-level.ts';
 
-/** The moments of a run: those of the solution, and whatever else is done meanwhile. */
+/** Calls `prepare`, plays the reference solution and returns the milestones reached. */
 function momentsOf(levelId: string, meanwhile: (session: Session) => void = () => {}): readonly Moment[] {
   const level = loadLevel(levelId);
   if (!level.ok) throw new Error(`${levelId} cannot be loaded`);
@@ -20,15 +20,15 @@ function momentsOf(levelId: string, meanwhile: (session: Session) => void = () =
   return found;
 }
 
-describe('moments', () => {
-  test('are the first mail and the failover that held', () => {
+describe('milestones', () => {
+  test('include the first mailbox access and a successful failover', () => {
     const [mail, held, ...more] = momentsOf('04-first-virtual-server');
     expect(mail).toMatchObject({ kind: 'firstMail', evs: 'EVS1' });
     expect(held).toEqual({ kind: 'held', hit: 'NODE1', taker: 'NODE2' });
     expect(more).toEqual([]);
   });
 
-  test('are none where somebody had to help', () => {
+  test('exclude a failover in which the trainee intervened', () => {
     const helps = (session: Session) => {
       session.submit({ type: 'setNetworkProperties', network: 'Public', role: 'all' });
       session.subscribe(({ world, events }) => {
@@ -41,7 +41,7 @@ describe('moments', () => {
   });
 });
 
-describe('the pager', () => {
+describe('pager', () => {
   const message = (id: string, isOutage: boolean): PagerMessage => ({
     id,
     isOutage,
@@ -52,7 +52,7 @@ describe('the pager', () => {
   });
   const messages = [message('people', true), message('cable', false), message('node', false)];
 
-  test('puts people without mail above a silent cable, and the newest first once they have it', () => {
+  test('lists an outage first while it lasts, and otherwise lists the newest message first', () => {
     expect(inSight(messages, true).map(({ id }) => id)).toEqual(['people', 'node', 'cable']);
     expect(inSight(messages, false).map(({ id }) => id)).toEqual(['node', 'cable', 'people']);
   });

@@ -22,33 +22,33 @@ const levels = [
   { id: 'd', course: null },
 ];
 
-describe('the level that is recommended', () => {
-  it('is the first one for somebody new', () => {
+describe('recommended level', () => {
+  it('is the first level for a new trainee', () => {
     expect(nextLevel(levels, progress({}))).toEqual({ id: 'a', why: { kind: 'first' } });
   });
 
-  it('is the next for which everything is there, with what is new in it', () => {
+  it('is the next level whose prerequisites are met, with the new skill that it teaches', () => {
     const why = { kind: 'ready', after: 'a', skill: 'backup' };
     expect(nextLevel(levels, progress({ a: 'silver' }))).toEqual({ id: 'c', why });
     expect(nextLevel(levels, progress({ a: 'silver', c: 'silver' }))?.id).toBe('d');
   });
 
-  it('is the one before when that has brought bronze', () => {
+  it('is a prerequisite if the trainee earned only bronze in it', () => {
     const why = { kind: 'firmer', before: 'c' };
     expect(nextLevel(levels, progress({ a: 'bronze' }))).toEqual({ id: 'a', why });
   });
 
-  it('is none on which a level builds that is won', () => {
+  it('is never a prerequisite of a completed level', () => {
     expect(nextLevel(levels, progress({ c: 'gold' }))?.id).toBe('d');
   });
 
-  it('is one with a medal to be had when all are won, and none after gold everywhere', () => {
+  it('is a level without gold once all are complete, or null if all have gold', () => {
     const all = { a: 'gold', b: 'gold', c: 'silver', d: 'gold' } as const;
     expect(nextLevel(levels, progress(all))).toEqual({ id: 'c', why: { kind: 'medal' } });
     expect(nextLevel(levels, progress({ ...all, c: 'gold' }))).toBeNull();
   });
 
-  it.each(levelIndex)('$id says what the map shows, and builds on earlier levels', ({ id, course }) => {
+  it.each(levelIndex)('$id declares its skills and depends only on earlier levels', ({ id, course }) => {
     const earlier = levelIndex.map((level) => level.id).filter((other) => other < id);
     expect(course?.skills.length).toBeGreaterThan(0);
     expect(earlier).toEqual(expect.arrayContaining([...(course?.buildsOn ?? [])]));

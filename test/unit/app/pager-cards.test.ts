@@ -12,14 +12,14 @@ import type { Run } from '../../support/run.ts';
 
 const keys: Translate = (key, { network }) => `${key} ${network}`;
 
-/** What the pager says since an instant about the private network, by the keys of its titles. */
+/** Returns the title keys of pager messages about the private network, starting at `since`. */
 const titles = (run: Run, since: number) =>
   pagerMessages(run.world, keys)
     .filter(({ at, title }) => at >= since && title.endsWith(' Private'))
     .map(({ title }) => title.split(/[:. ]/).slice(2, -2).join('.'));
 
-describe('the pager tells of a network', () => {
-  it('once that it is silent, and once that it is heard again', () => {
+describe('network alerts', () => {
+  it('report the failure and the recovery once each', () => {
     const run = builtRun();
     const since = run.world.now;
     run.do({ type: 'disconnectCable', port: 'NODE1/nic2' });
@@ -30,7 +30,7 @@ describe('the pager tells of a network', () => {
     expect(titles(run, since)).toEqual(['network.down', 'networkHeard']);
   });
 
-  it('only when two nodes are on it again, not when one alone has a link', () => {
+  it('report recovery only when two nodes can communicate, not when one has a link', () => {
     const run = builtRun();
     const since = run.world.now;
     run.do({ type: 'holdPowerButton', device: 'NODE2' });
@@ -43,14 +43,14 @@ describe('the pager tells of a network', () => {
   });
 });
 
-describe('the pager tells of work', () => {
-  it('and names the disk, since two can be formatted at once', () => {
+describe('job completion messages', () => {
+  it('name the disk, because two disks can be formatted simultaneously', () => {
     const done = pagerMessages(builtRun().world, english).map(({ title }) => title);
-    expect(done).toContain('Formatting disk 1 (Q:) on NODE1 is done');
-    expect(done).toContain('Formatting disk 2 (S:) on NODE1 is done');
+    expect(done).toContain('Completed on NODE1: Formatting disk 1 (Q:)');
+    expect(done).toContain('Completed on NODE1: Formatting disk 2 (S:)');
   });
 
-  it('by its kind alone where the work itself is not known', () => {
+  it('name only the job type if the job is unknown', () => {
     const event = {
       id: 1,
       at: 0,
@@ -62,12 +62,12 @@ describe('the pager tells of work', () => {
       now: builtRun().world.now,
       entities: { job: {} },
     };
-    expect(pagerMessages(world, english)[0]?.title).toBe('Formatting on N is done');
+    expect(pagerMessages(world, english)[0]?.title).toBe('Completed on N: Formatting');
   });
 });
 
-describe('a pager', () => {
-  it('puts each message into words once, and gives the same list until something else rings', () => {
+describe('pager', () => {
+  it('translates each message once and returns the same array until a new message arrives', () => {
     const run = builtRun();
     const asked: string[] = [];
     const pager = createPager((key, params) => {
@@ -88,19 +88,19 @@ describe('a pager', () => {
     expect(asked.filter((key) => key.endsWith('.title'))).toHaveLength(after.length - before.length);
   });
 
-  it('says once that a group does not come up, however often the cluster gives it up in that instant', () => {
+  it('reports simultaneous failures of the same group once', () => {
     const session = createSession({ level: levelCalled('27-not-arrived'), seed: 7301 });
     session.submit({ type: 'onlineGroup', group: 'EVS1' });
     session.advanceTo(minutes(1));
     const { world } = session.frame();
     const failed = runEvents(world.events).filter(({ type }) => type === 'group.failed');
-    const told = pagerMessages(world, english).filter(({ title }) => title === 'EVS1 does not come up');
+    const told = pagerMessages(world, english).filter(({ title }) => title === 'EVS1 has failed');
     expect(new Set(failed.map(({ at }) => at)).size).toBe(1);
     expect(failed.length).toBeGreaterThan(1);
     expect(told).toHaveLength(1);
   });
 
-  it('is not misled by another run with the same numbers of events', () => {
+  it('does not reuse cached messages for a different run with the same event IDs', () => {
     const pager = createPager(english);
     const [one, other] = [builtRun(), builtRun()];
     one.do({ type: 'holdPowerButton', device: 'NODE1' });
@@ -112,8 +112,8 @@ describe('a pager', () => {
   });
 });
 
-describe('the pager has tickets', () => {
-  it('of what people noticed of a fault, a minute later, in their words', () => {
+describe('pager tickets', () => {
+  it('report the symptoms that users notice one minute after a fault', () => {
     const session = createSession({ level: levelCalled('26-another-colleague'), seed: 2 });
     runScript(session, session.level.reference, session.level.setup.deadlineMs);
     const { tickets = {} } = session.level.texts['en'] ?? {};
@@ -129,7 +129,7 @@ describe('the pager has tickets', () => {
   });
 });
 
-describe('the pager on call', () => {
+describe('pager during an on-call shift', () => {
   const session = createSession({ level: levelCalled('36-fifteen-minutes'), seed: 3 });
   runScript(session, [], minutes(15));
   const { world } = session.frame();
@@ -138,18 +138,18 @@ describe('the pager on call', () => {
       .map(({ body }) => body)
       .join();
 
-  it('has a manager who asks during an outage and after it', () => {
+  it('includes questions from the manager during and after an outage', () => {
     expect(said({ hasManager: true })).toMatch(/whatWasThat.*howLong/);
     expect(said({})).not.toMatch(/whatWasThat|howLong/);
   });
 
-  it('tells of a missing spare only where the monitoring knows everything', () => {
-    expect(said({})).toContain('There is no spare');
-    expect(said({ monitoring: 'alarms' })).not.toContain('There is no spare');
+  it('reports lost redundancy only with full monitoring', () => {
+    expect(said({})).toContain('A single failure could cause an outage');
+    expect(said({ monitoring: 'alarms' })).not.toContain('A single failure could cause an outage');
   });
 });
 
-it('nobody rings about hours without mail that GOexchange takes (GX-24)', () => {
+it('users do not call during hours of planned GOexchange downtime (GX-24)', () => {
   const session = createSession({ level: levelCalled('39-one-licence'), seed: 1 });
   runScript(session, session.level.reference, session.level.setup.deadlineMs);
   const { world } = session.frame();

@@ -7,8 +7,8 @@ const copied = (value: string) =>
     .filter(({ canCopy }) => canCopy)
     .map(({ text }) => text);
 
-describe('a line of the plan', () => {
-  it('offers what is typed for copying: addresses, names, folders, accounts', () => {
+describe('entry in the Names and addresses list', () => {
+  it('makes addresses, names, folders and accounts copyable', () => {
     expect(copied('mail.corp.example, 10.1.0.50, mask 255.255.0.0, unicast')).toEqual([
       'mail.corp.example',
       '10.1.0.50',
@@ -27,7 +27,7 @@ describe('a line of the plan', () => {
     expect(copied('a tape; every backup gets a new one')).toEqual([]);
   });
 
-  it('loses no letter of any line', () => {
+  it('preserves every character when split into parts', () => {
     for (const text of Object.values(levelOne().texts))
       for (const { value } of text?.plan ?? [])
         expect(

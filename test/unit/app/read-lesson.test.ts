@@ -13,7 +13,7 @@ const power = { type: 'injectFault', fault: 'power', target: { kind: 'node', nod
 const clean = { errors: [], warnings: [] };
 
 describe('lesson steps', () => {
-  it('do both when they have a message and a fault', async () => {
+  it('produce two commands if they have both a message and a fault', async () => {
     const { orders } = await read(
       '- { minute: 2, say: Watch, fault: power, target: { kind: node, node: NODE1 } }',
     );
@@ -23,7 +23,7 @@ describe('lesson steps', () => {
     ]);
   });
 
-  it('are exported for both parts of an order', () => {
+  it('are exported for both parts of an instructor command', () => {
     expect(stepsOf([{ n: 1, id: 'a', to: 'all', at: 0, given: 0, say: 'Watch', do: power }], 0)).toEqual([
       { minute: 0, say: 'Watch' },
       { minute: 0, fault: 'power', target: power.target },
@@ -85,7 +85,7 @@ describe('lesson errors', () => {
 });
 
 describe('lesson targets', () => {
-  it('take the spelling of the level, because the engine matches ports exactly', async () => {
+  it("are normalized to the level's spelling, because the engine matches ports exactly", async () => {
     expect((await read(step('cable', 'port, port: node1/NIC1'))).orders).toMatchObject([
       { do: { target: { port: 'NODE1/nic1' } } },
     ]);

@@ -21,7 +21,7 @@ describe('routes', () => {
   ];
 
   it.each(known.map((route) => [hrefOf(route), route] as const))(
-    '%s leads where it was made for',
+    '%s parses to the route that produced it',
     (href, route) => {
       expect(parseRoute(href, levels)).toEqual(route);
     },
@@ -43,16 +43,16 @@ describe('routes', () => {
     '#/try/a/b',
     '#/try/<b>',
     '#/<script>alert(1)</script>',
-  ])('%s leads to the course map, which names it', (hash) => {
+  ])('%s opens the course map, which reports the unknown link', (hash) => {
     expect(parseRoute(hash, levels)).toEqual({ screen: 'course', unknown: hash });
   });
 
-  it('leads from a room back to pages of the game only', () => {
+  it('ignores an external return link in a sandbox URL', () => {
     const elsewhere = `#/try/a?back=${encodeURIComponent('https://elsewhere.example/#/')}`;
     expect(parseRoute(elsewhere, levels)).toEqual({ screen: 'try', room: 'a', back: null });
   });
 
-  it('finds a question again by its address, with its answer', () => {
+  it('restores a question and its answer from the URL', () => {
     const asked = { id: 'pairs', seed: 7, answer: ['a', '', 'c-1'], objective: '70-284.storage' };
     const route = parseRoute(hrefOf(routeOfAsked(asked)), levels);
     expect(route.screen === 'practice' && askedIn(route.path ?? [])).toEqual(asked);
@@ -63,11 +63,11 @@ describe('routes', () => {
     expect(unanswered.screen === 'practice' && askedIn(unanswered.path ?? [])).toEqual(fresh);
   });
 
-  it('opens the title screen without a hash', () => {
+  it('opens the title screen if the URL has no hash', () => {
     expect(parseRoute('', levels)).toEqual({ screen: 'title' });
   });
 
-  it('keeps the focus where it is when only the seed changes', () => {
+  it('preserves focus when only the seed changes', () => {
     const levelId = '01-first-cluster';
     expect(sameScreen({ screen: 'play', levelId, seed: null }, { screen: 'play', levelId, seed: 7 })).toBe(
       true,

@@ -7,9 +7,9 @@ import { share } from '../../../src/app/store/shared.ts';
 const gold = (levelId: string) =>
   parseProgress({ levels: { [levelId]: { medal: 'gold', bestLostUserMs: 5, runs: 1, wins: 1 } } });
 
-/** Two tabs over one store that tell each other nothing: the second still shows what it read when it was opened. */
+/** The tabs share a store but do not notify each other, so each starts from a stale value. */
 describe('two tabs', () => {
-  it('keep the medals of both', async () => {
+  it("preserve each other's medals", async () => {
     const keeper = memoryKeeper();
     const one = await share(keeper, 'progress', parseProgress);
     const other = await share(keeper, 'progress', parseProgress);

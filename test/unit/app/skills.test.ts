@@ -17,7 +17,7 @@ const later = (days: number) => new Date(today.getTime() + days * 86_400_000);
 const played = (id: string, isGood = true) => withAnswer(parseLearnt(null), cardOf(id), isGood, today);
 
 describe('skills', () => {
-  it('count the levels that train them, and lead to the next one', () => {
+  it('count the levels that teach them and suggest the next one', () => {
     const found = standings(levels, won('01-a'), parseLearnt(null), today);
     expect(found.map(({ skill, won: count, levels: of, next }) => [skill, count, of, next])).toEqual([
       ['cabling', 1, 2, '02-b'],
@@ -25,7 +25,7 @@ describe('skills', () => {
     ]);
   });
 
-  it('have levels that come back after some time, and sooner after a bad run', () => {
+  it('schedule levels for review, sooner after a poor run', () => {
     expect(dueLevels(levels, played('01-a'), today)).toEqual([]);
     expect(dueLevels(levels, played('01-a'), later(60))).toEqual(['01-a']);
     const [good, bad] = [played('01-a'), played('01-a', false)].map(({ cards }) =>
@@ -34,7 +34,7 @@ describe('skills', () => {
     expect(bad).toBeLessThan(good ?? 0);
   });
 
-  it('say what to do today: what is due, else what comes next, else nothing new', () => {
+  it('recommend a level that is due for review, or otherwise the next level if there is one', () => {
     expect(todaysLevel(levels, noProgress, parseLearnt(null), today)).toBe('01-a');
     expect(todaysLevel(levels, won('01-a'), played('01-a'), later(60))).toBe('01-a');
     expect(todaysLevel(levels, won('01-a'), played('01-a'), today)).toBe('02-b');

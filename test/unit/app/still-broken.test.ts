@@ -10,7 +10,7 @@ function ended(id: string) {
   return session.frame().world;
 }
 
-it('names a server that still hangs when the level is won, and nothing where all was repaired', () => {
+it('lists a server that is still hung when the level is complete, but no repaired faults', () => {
   const doors = ended('20-glass-doors');
   expect(doors.goal.outcome).toBe('won');
   expect(stillBroken(doors).map(({ data }) => data)).toEqual([
@@ -21,7 +21,7 @@ it('names a server that still hangs when the level is won, and nothing where all
   expect(stillBroken(first)).toEqual([]);
 });
 
-it('says nothing while a run goes on', () => {
+it('lists no faults while the run is in progress', () => {
   const level = levelCalled('20-glass-doors');
   expect(stillBroken(createSession({ level, seed: 7 }).frame().world)).toEqual([]);
 });

@@ -6,9 +6,9 @@ import { axisTicks, placeLabels } from '../../../src/app/debrief/timeline-scale.
 const mark = (id: number, at: number, type: DomainEvent['type'], lane: TimelineMark['lane']): TimelineMark =>
   ({ lane, event: { id, at, type, data: {} } }) as unknown as TimelineMark;
 
-describe('the axis of the timeline', () => {
-  it('has round instants of the day, no closer than asked for', () => {
-    // From 09:00:07 for one minute: every 15 s stands 125 px apart.
+describe('timeline axis', () => {
+  it('places ticks at round clock times and respects the minimum spacing', () => {
+    // The axis covers one minute from 09:00:07, so 15-second ticks are 125 px apart.
     expect(axisTicks([0, 60_000], 500, 110, 9 * 3_600_000 + 7000)).toEqual([8000, 23_000, 38_000, 53_000]);
     const day = axisTicks([0, 24 * 3_600_000], 600, 110, 0);
     expect(day.every((at) => at % 3_600_000 === 0)).toBe(true);
@@ -16,7 +16,7 @@ describe('the axis of the timeline', () => {
   });
 });
 
-describe('the words of the timeline', () => {
+describe('timeline label placement', () => {
   const place = (marks: readonly TimelineMark[]) =>
     placeLabels(
       marks,
@@ -26,7 +26,7 @@ describe('the words of the timeline', () => {
       () => 100,
     );
 
-  it('gives the room to what tells most', () => {
+  it('prefers the more important event when labels overlap', () => {
     const labels = place([
       mark(1, 10, 'group.online', 'cluster'),
       mark(2, 20, 'quorum.acquired', 'cluster'),
@@ -35,19 +35,19 @@ describe('the words of the timeline', () => {
     expect(labels.map((label) => label.key).toSorted()).toEqual(['cluster 2', 'cluster 3']);
   });
 
-  it('stands before its mark at the right edge, and counts what happened at once', () => {
+  it('puts a label before its mark at the right edge and counts simultaneous events', () => {
     const labels = place([1, 2, 3].map((id) => mark(id, 390, 'command.accepted', 'action')));
     expect(labels).toMatchObject([{ side: 'before', text: 'command.accepted ×3' }]);
   });
 
   it.each(['fault.struck', 'fault.healed', 'computer.died', 'computer.hung', 'link.down'] as const)(
-    'has words for %s, as for everything in the row of faults',
+    'labels %s in the fault lane',
     (type) => {
       expect(place([mark(1, 50, type, 'fault')])).toHaveLength(1);
     },
   );
 
-  it('puts what tells most above its neighbour rather than leave it out', () => {
+  it('stacks important labels instead of omitting one', () => {
     const labels = place([mark(1, 390, 'fault.healed', 'fault'), mark(2, 380, 'fault.struck', 'fault')]);
     expect(labels.map(({ key, row }) => [key, row])).toEqual([
       ['fault 1', 0],
@@ -55,7 +55,7 @@ describe('the words of the timeline', () => {
     ]);
   });
 
-  it('has no words for machine detail', () => {
+  it('omits labels for low-level events', () => {
     expect(place([mark(1, 50, 'regroup.stage', 'cluster')])).toEqual([]);
   });
 });

@@ -11,7 +11,7 @@ const items = builtInItems().flatMap((path) => {
   const read = readItems(path, objectives.ok ? objectives.value : []);
   return read.ok ? read.value.map(({ item }) => item) : [];
 });
-// As a browser gets them.
+// Serialize the data as it would be for the browser.
 const rooms = JSON.parse(JSON.stringify(readRooms())) as Readonly<Record<string, GivenRoom>>;
 
 function enter(id: string) {
@@ -20,8 +20,8 @@ function enter(id: string) {
   return { lab: built.value, session: trialSession(id, built.value, {}, null) };
 }
 
-describe('a question that is tried', () => {
-  it.each(items)('$id: the room is as in its proof', (item) => {
+describe('question sandbox', () => {
+  it.each(items)('$id behaves as it does during validation', (item) => {
     const { lab, session } = enter(item.id);
     const { racks, devices, ports } = layoutRoom(viewModelOf(session.frame().world), 'rear');
     const { entities } = session.frame().world;
@@ -30,7 +30,7 @@ describe('a question that is tried', () => {
     const places = [...devices.values()].map(({ x, y }) => `${x} ${y}`);
     expect(new Set(places).size).toBe(places.length);
     expect(racks.every(({ units }) => units <= 42)).toBe(true);
-    // What is right there comes about here as well, by the hands of whoever tries it.
+    // The correct answer must also work when a user tries it in the sandbox.
     const right = item.options.find((option) => option.right === true);
     const way = [...(item.steps ?? []), ...(right?.do ?? []), ...(right?.do ? (item.goal ?? []) : [])];
     const take = stepsIn({ ...lab, stage: stageOf(session) });
@@ -38,10 +38,10 @@ describe('a question that is tried', () => {
     expect(failed.filter((wrong) => wrong !== null)).toEqual([]);
   });
 
-  it('goes on after a reload where it was, and begins anew with a log that is not its own', () => {
+  it('resumes after a reload, and restarts if the stored log is invalid', () => {
     const { lab, session } = enter('past-the-threshold');
     const [[failure] = []] = foresee(lab, rooms['past-the-threshold']?.steps ?? []);
-    if (failure === undefined) throw new Error('The first step gives no command');
+    if (failure === undefined) throw new Error('The first step has no command.');
     session.submit(failure);
     session.advanceTo((session.frame().world.now + 60_000) as never);
     const lived = { at: session.frame().world.now, log: session.log() };

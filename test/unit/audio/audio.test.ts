@@ -40,7 +40,7 @@ function setUp() {
 }
 
 describe('audio', () => {
-  it('captions before the first gesture and plays only after it', async () => {
+  it('shows captions immediately but plays sounds only after the first user gesture', async () => {
     const { audio, seen, clock } = setUp();
     audio.handle([PLUGGED]);
     expect(seen).toMatchObject({ captions: ['caption.plug'], played: [], loads: 0 });
@@ -51,14 +51,14 @@ describe('audio', () => {
     expect(seen.captions).toEqual(['caption.plug', 'caption.plug', 'caption.phone']);
   });
 
-  it('fetches the sounds once and gives them the settings of the last visit', async () => {
+  it('loads the sounds once and applies the stored settings', async () => {
     const { audio, seen } = setUp();
     await Promise.all([audio.unlock(), audio.unlock()]);
     await audio.unlock();
     expect(seen).toMatchObject({ loads: 1, volumes: [0.3], mutes: [true] });
   });
 
-  it('does not repeat a sound in a flood', async () => {
+  it('throttles repeated sounds', async () => {
     const { audio, seen, clock } = setUp();
     await audio.unlock();
     audio.handle([PLUGGED, PLUGGED, PLUGGED]);
@@ -69,7 +69,7 @@ describe('audio', () => {
     expect(seen.played).toEqual(['plug', 'plug']);
   });
 
-  it('keeps volume and mute, within bounds', async () => {
+  it('clamps the volume and saves the volume and mute settings', async () => {
     const { audio, seen, kept } = setUp();
     audio.setVolume(1.7);
     await audio.unlock();
@@ -81,7 +81,7 @@ describe('audio', () => {
     expect(seen.mutes).toEqual([true, false]);
   });
 
-  it('stays usable without its sounds and tries again at the next gesture', async () => {
+  it('keeps working if the sounds fail to load, and retries on the next gesture', async () => {
     const captions: string[] = [];
     let tries = 0;
     const audio = createAudio({
@@ -97,7 +97,7 @@ describe('audio', () => {
     expect({ captions, tries }).toEqual({ captions: ['caption.phone'], tries: 2 });
   });
 
-  it('celebrates a win and nothing else', () => {
+  it('plays the victory sound only when the level is won', () => {
     const { audio, seen } = setUp();
     audio.handle([event('level.ended', { outcome: 'lost' })]);
     expect(seen.captions).toEqual([]);

@@ -14,12 +14,12 @@ function samplesOf(wav: Uint8Array): Int16Array {
 }
 
 describe('sound sprite', () => {
-  it('is what the script makes, and the table fits it', () => {
+  it('matches the generated audio and offset table', () => {
     expect(SPRITE_PLACES).toEqual(made.places);
     const ours = samplesOf(shipped);
     const again = samplesOf(made.wav);
     expect(ours.length).toBe(again.length);
-    // Sine and exponential may differ in the last bit between machines, and so a sample by one step.
+    // Math.sin and Math.exp can differ in the last bit across machines, so a sample can be off by one.
     const furthest = ours.reduce(
       (most, sample, index) => Math.max(most, Math.abs(sample - (again[index] ?? 0))),
       0,
@@ -27,7 +27,7 @@ describe('sound sprite', () => {
     expect(furthest).toBeLessThanOrEqual(1);
   });
 
-  it('is small', () => {
+  it('is within the size limit', () => {
     expect(shipped.byteLength).toBeLessThan(MOST_BYTES);
   });
 

@@ -5,8 +5,8 @@ import { filesOf } from './level-files.ts';
 
 const presets = filesOf('presets', 'presets/');
 
-describe('a level from its files', () => {
-  it('is the level that the command line reads from the folder', () => {
+describe('compileLevelFiles', () => {
+  it('produces the same level as loading the folder from the command line', () => {
     for (const id of builtInLevels()) {
       const read = loadLevel(id);
       if (!read.ok) throw new Error(id);
@@ -14,7 +14,7 @@ describe('a level from its files', () => {
     }
   });
 
-  it('may lie in a folder, beside presets of its own', () => {
+  it('supports a level in a subfolder next to custom presets', () => {
     const files = new Map([...presets, ...filesOf('02-two-of-everything', 'course/mine/')]);
     const own = new TextEncoder().encode('steps: [{ do: { type: nonsense } }]\n');
     expect(compileLevelFiles(files).ok).toBe(true);
@@ -24,7 +24,7 @@ describe('a level from its files', () => {
     ]);
   });
 
-  it('says which file is wrong, and where', () => {
+  it('reports the file and line of an error', () => {
     const text = new TextDecoder().decode(filesOf('01-first-cluster').get('level.yaml'));
     const level = new TextEncoder().encode(text.replace(/^mailUsers: .*/m, 'mailUsers: 1.000'));
     const files = new Map([...filesOf('01-first-cluster', 'mine/'), ['mine/level.yaml', level]]);
@@ -37,7 +37,7 @@ describe('a level from its files', () => {
     });
   });
 
-  it('has a limit for each file, and names what is missing', () => {
+  it('reports oversized and missing files', () => {
     const huge = new Map([['level.yaml', new Uint8Array(600 * 1024)]]);
     const codesOf = (files: ReadonlyMap<string, Uint8Array>) => {
       const compiled = compileLevelFiles(files);

@@ -17,15 +17,15 @@ devices:
 mailUsers: 5
 `;
 
-describe('a change to a YAML file', () => {
-  it('touches its key alone', () => {
+describe('editYaml', () => {
+  it('changes only the specified key', () => {
     expect(editYaml(sample, ['mailUsers'], 7)).toBe(sample.replace('5', '7'));
     expect(editYaml(sample, ['id'], '31-mine')).toContain(
       'id: 31-mine # its folder\n\n# The room.\ndevices:',
     );
   });
 
-  it('keeps comments beside what is changed', () => {
+  it('preserves adjacent comments', () => {
     const changed = editYaml(sample, ['devices', 1, 'on'], false);
     expect(changed).toContain(
       '- { name: DC1, on: true } # the old one\n  # spare\n  - { name: DC2, on: false }\n',
@@ -39,7 +39,7 @@ describe('a change to a YAML file', () => {
     expect(editYaml('', ['steps'], [])).toBe('steps: []\n');
   });
 
-  it.each(builtInLevels())('leaves %s the level that it was when all of it is written anew', (id) => {
+  it.each(builtInLevels())('produces an identical level when every key in %s is rewritten', (id) => {
     const files = new Map(filesOfLevel(id));
     const { sources, texts } = parseLevelFiles(levelFilesIn(files, ''));
     const values = {

@@ -31,7 +31,7 @@ const siteText = {
   lessons: [],
 };
 
-/** A level in the making: its files, and the rooms that the editor opens for it. */
+/** The files of a draft level, with methods that edit and open it as the level editor does. */
 class Draft {
   files: Record<string, string> = { ...newLevelFiles('30-from-nothing') };
 
@@ -71,7 +71,7 @@ const cable = (cableKind: 'power' | 'lan' | 'crossover' | 'fc', from: PortId, to
   to,
 });
 
-/** A second server and an array, with two ways for everything. */
+/** Installs a second server and a storage array with redundant cabling. */
 function putUpHardware(draft: Draft): void {
   const site = draft.open('build');
   give(
@@ -93,13 +93,13 @@ function putUpHardware(draft: Draft): void {
   const level = draft.parsed().sources.level as WrittenLevel;
   for (const { path, value } of hardwareEdits(site.frame().world, level))
     draft.edit('level.yaml', path, value);
-  // The same room again, with nothing left to change.
+  // Reopening the draft must show the same hardware, so no further edits are needed.
   const again = draft.open('build').frame().world;
   expect(hardwareEdits(again, draft.parsed().sources.level as WrittenLevel)).toEqual([]);
 }
 
-describe('a level that is made by playing', () => {
-  it('from nothing is whole, wins, and is proved', () => {
+describe('creating a level by recording', () => {
+  it('turns an empty draft into a complete, winnable level that passes validation', () => {
     const draft = new Draft();
     putUpHardware(draft);
     const presets = [

@@ -5,7 +5,7 @@ import { parseYaml } from '../../../src/authoring/parse-yaml.ts';
 
 const nbsp = '\u00a0';
 
-/** What stands in a file, and what it means. */
+/** Pairs of YAML text and its expected value. */
 const read: readonly (readonly [string, unknown])[] = [
   ['a: 010', { a: 10 }],
   ['a: 0.125', { a: 0.125 }],
@@ -23,7 +23,7 @@ const read: readonly (readonly [string, unknown])[] = [
   ['a:\tx', { a: 'x' }],
 ];
 
-/** Line, column and code of what YAML reads otherwise than its author, and what the message quotes. */
+/** Invalid or misleading YAML: the error's position and code, the input, and part of the message. */
 const refused: readonly (readonly [string, string, string])[] = [
   ['2:4 yaml.thousands', 'b: 1\na: 1.000', '1000'],
   ['1:4 yaml.thousands', 'a: 1.250', '1.2500'],
@@ -57,25 +57,25 @@ function faultOf(text: string, kind: 'names' | 'prose'): readonly [string, strin
   return [`${problem.line}:${problem.column} ${problem.code}`, `${message} ${remedy}`];
 }
 
-describe('a YAML file', () => {
-  it.each(read)('%j is read as it was meant', (text, value) => {
+describe('parseYaml', () => {
+  it.each(read)('parses %j as the author intended', (text, value) => {
     expect(parseYaml(text, 'file.yaml')).toMatchObject({ problems: [] });
     expect(parseYaml(text, 'file.yaml').value).toEqual(value);
   });
 
-  it.each(refused)('is refused with place and cause: %s', (place, text, words) => {
+  it.each(refused)('reports the position and cause of an error: %s', (place, text, words) => {
     const [where, message] = faultOf(text, 'names');
     expect(where).toBe(place);
     expect(message).toContain(words);
   });
 
-  it('loses no word of a title', () => {
+  it('rejects a title that a # character would truncate', () => {
     expect(faultOf('title: Power # and more', 'prose')[0]).toBe('1:14 yaml.comment');
     expect(faultOf('title: Power  #2', 'prose')[0]).toBe('1:15 yaml.comment');
     expect(parseYaml('title: Power  # checked', '', 'prose').value).toEqual({ title: 'Power' });
   });
 
-  it('leaves prose as it was typed', () => {
+  it('preserves typographic characters in prose', () => {
     const text = `title: “Power”${nbsp}– 10${nbsp}GB\nsummary:${nbsp}x`;
     expect(parseYaml(text, '', 'prose').value).toEqual({
       title: `“Power”${nbsp}– 10${nbsp}GB`,
@@ -83,7 +83,7 @@ describe('a YAML file', () => {
     });
   });
 
-  it('does not unfold references without end', () => {
+  it('limits alias expansion', () => {
     const folds = Array.from(
       { length: 30 },
       (_, at) => `a${at + 1}: &a${at + 1} [*a${at}, *a${at}, *a${at}]`,

@@ -6,7 +6,7 @@ import { compileSteps, LevelErrors } from '#levels';
 import { createSession, runScript, type Session } from '#session';
 import { levelCalled } from '../../levels/support.ts';
 
-/** A run of the solution in which everything is done by a trainee, as it is when somebody plays. */
+/** Plays the reference solution and submits every command as a trainee. */
 function playedByHand(level: ProvableLevel, seed: number): Session {
   const session = createSession({ level, seed });
   const byHand: Session = {
@@ -26,7 +26,7 @@ const methodsOf = (session: Session): Session => ({
 });
 
 it.each(['02-two-of-everything', '05-a-log-that-lies', '18-back-from-the-floppy'])(
-  'what was played once in %s wins on other seeds, whomever the fault hits there',
+  "a solution recorded in %s wins on other seeds, regardless of the fault's target",
   (id) => {
     const level = levelCalled(id);
     const steps = solutionFrom(playedByHand(level, 7));

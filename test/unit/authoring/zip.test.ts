@@ -7,13 +7,13 @@ const codeOf = (bytes: Uint8Array): string => {
   return read.ok ? 'ok' : `${read.error.file}: ${read.error.code}`;
 };
 
-describe('a zip of levels', () => {
-  it('gives back what was written', () => {
+describe('level ZIP archive', () => {
+  it('preserves file contents in a round trip', () => {
     const read = readLevelZip('mine.zip', writeLevelZip(new Map([['mine/text.de.yaml', 'title: Größe\n']])));
     expect(read.ok && new TextDecoder().decode(read.value.get('mine/text.de.yaml'))).toBe('title: Größe\n');
   });
 
-  it('gives the YAML files alone, and paths with slashes', () => {
+  it('yields only YAML files and normalizes path separators', () => {
     const files = ['mine\\level.yaml', 'mine/picture.png', '__MACOSX/mine/level.yaml', 'mine/._level.yaml'];
     const read = readLevelZip(
       'mine.zip',
@@ -22,7 +22,7 @@ describe('a zip of levels', () => {
     expect(read.ok && [...read.value.keys()]).toEqual(['mine/level.yaml']);
   });
 
-  it('is refused before it fills the memory', () => {
+  it('is rejected if it exceeds the size or file count limit', () => {
     const many = Array.from({ length: 501 }, (_, index) => [`${index}.yaml`, new Uint8Array()]);
     expect(codeOf(zipSync({ 'mine/level.yaml': new Uint8Array(50_000_000) }))).toBe(
       'mine/level.yaml: file.large',
@@ -31,7 +31,7 @@ describe('a zip of levels', () => {
     expect(codeOf(new Uint8Array(9_000_000))).toBe('mine.zip: file.large');
   });
 
-  it('is refused when it is none, or was cut off', () => {
+  it('is rejected if it is invalid or truncated', () => {
     const whole = writeLevelZip(new Map([['level.yaml', 'id: 30-mine\n'.repeat(50)]]));
     expect(codeOf(strToU8('no zip'))).toBe('mine.zip: file.zip');
     expect(codeOf(whole.slice(0, -30))).toBe('mine.zip: file.zip');

@@ -10,7 +10,7 @@ const paced = (given: number, pace: NonNullable<Order['pace']>): Order => ({
   pace,
 });
 
-it('one clock for all is read from the orders alone', () => {
+it('derives the shared class time from instructor commands alone', () => {
   const orders = [paced(1000, 10), paced(3000, 'paused'), paced(9000, 60)];
   expect(classTime(orders, 2000)).toEqual({ pace: 60, at: 20_000 });
   expect(classTime(orders.slice(0, 1), 2000)).toEqual({ pace: 10, at: 10_000 });

@@ -17,7 +17,7 @@ const order = (n: number, rest: Partial<Order>): Order => ({
   ...rest,
 });
 
-/** A desk that has had these orders and worked for a while. */
+/** Returns a desk that has received the instructor commands and played for ten minutes. */
 function played(orders: readonly Order[]) {
   const session = createSession({ level, seed: SEED });
   const desk = new Desk(session, { orders: [], have: 0, restarts: 0 }, () => {}, Date.now);
@@ -28,8 +28,8 @@ function played(orders: readonly Order[]) {
   return { desk, news: desk.news({ attempt: 1, seq: 0 }) };
 }
 
-describe('the log of a desk', () => {
-  it('leads to the same world wherever it is lived through, with what the trainer did in it', () => {
+describe('desk command log', () => {
+  it('replays to the same world, including instructor commands', () => {
     const orders = [order(1, { do: strike, at: 90_000 }), order(2, { say: 'Look' })];
     const { desk, news } = played(orders);
     const given = news.entries.find(({ actor }) => actor === 'instructor');
@@ -40,26 +40,26 @@ describe('the log of a desk', () => {
   });
 
   const forged: readonly (readonly [string, (entries: LogEntry[]) => void, string])[] = [
-    ['an entry left out', (entries) => entries.splice(1, 1), 'order'],
-    ['a deed put into the past', (entries) => Object.assign(entries[2] ?? {}, { at: 1000 }), 'time'],
+    ['a missing entry', (entries) => entries.splice(1, 1), 'order'],
+    ['a backdated command', (entries) => Object.assign(entries[2] ?? {}, { at: 1000 }), 'time'],
     [
-      'a repair in the name of the trainer',
+      'a trainee command attributed to the instructor',
       (entries) => Object.assign(entries[0] ?? {}, { actor: 'instructor' }),
       'notGiven',
     ],
     [
-      "the trainer's fault softened",
+      'a modified instructor fault',
       (entries) => Object.assign(entries[1] ?? {}, { command: { ...strike, fault: 'nic' } }),
       'notGiven',
     ],
     [
-      'a command of another game',
+      'an unknown command',
       (entries) => Object.assign(entries[0] ?? {}, { command: { type: 'win' } }),
       'command',
     ],
-    ['a script at work', (entries) => Object.assign(entries[0] ?? {}, { actor: 'script' }), 'notGiven'],
+    ['a scripted command', (entries) => Object.assign(entries[0] ?? {}, { actor: 'script' }), 'notGiven'],
   ];
-  it.each(forged)('is not confirmed with %s', (_, forge, why) => {
+  it.each(forged)('fails verification with %s', (_, forge, why) => {
     const orders = [order(1, { do: strike, at: 90_000 })];
     const { news } = played(orders);
     const entries = structuredClone(news.entries) as LogEntry[];
@@ -68,15 +68,15 @@ describe('the log of a desk', () => {
     expect(lived).toMatchObject({ ok: false, error: { why } });
   });
 
-  it('is not confirmed when the browser shows another world', () => {
+  it('fails verification if the browser reports a different hash', () => {
     const { news } = played([]);
     const lived = new Follower(level, SEED).take(news.entries, [], { ...news, hash: '0123456789abcdef' });
     expect(lived).toEqual({ ok: false, error: { seq: null, why: 'hash' } });
   });
 });
 
-describe('an order', () => {
-  it('comes again when the trainee goes back to before it', () => {
+describe('instructor command', () => {
+  it('is reapplied when the trainee rewinds to an earlier time', () => {
     const { desk } = played([order(1, { do: strike, at: 90_000 })]);
     desk.session.takeBack(1);
     expect(desk.session.log()).toHaveLength(0);
@@ -85,7 +85,7 @@ describe('an order', () => {
     expect(desk.attempt()).toBe(2);
   });
 
-  it('does not wait for what was planned before it', () => {
+  it('is not blocked by an earlier command that is scheduled for a later time', () => {
     const later = { ...strike, target: { kind: 'node', node: 'NODE2' } } as const;
     const orders = [
       order(1, { do: later, at: 400_000 }),
@@ -106,7 +106,7 @@ describe('an order', () => {
     expect(desk.session.log().filter(({ actor }) => actor === 'instructor')).toHaveLength(3);
   });
 
-  it('that was taken back comes no more, and stays where it had come', () => {
+  it('is not applied after withdrawal, but stays in the log if already applied', () => {
     const orders = [order(1, { do: strike, at: 90_000 }), order(2, { do: strike, at: 700_000 })];
     const { desk } = played(orders);
     const struckAt = () =>
@@ -121,7 +121,7 @@ describe('an order', () => {
     expect(struckAt()).toEqual([90_000, 800_000]);
     const news = desk.news({ attempt: 1, seq: 0 });
     expect(new Follower(level, SEED).take(news.entries, [...orders, ...newer], news).ok).toBe(true);
-    // What a page that is loaded anew reads from the log, and what follows when the trainee goes back to the beginning.
+    // Simulate a page reload, and then a rewind to the start.
     const again = new Desk(desk.session, desk.memory(), () => {}, Date.now);
     again.timed.advanceTo(ms(1_000_000));
     expect(struckAt()).toEqual([90_000, 800_000]);
@@ -130,13 +130,13 @@ describe('an order', () => {
     expect(struckAt()).toEqual([800_000]);
   });
 
-  it('is asked for again when one before it is missing', () => {
+  it('is requested again if an earlier command is missing', () => {
     const { desk } = played([]);
     expect(desk.take({ t: 'orders', after: 3, upTo: 4, orders: [order(4, { do: strike })] })).toBe(false);
     expect(desk.memory().have).toBe(0);
   });
 
-  it('counts once however often it arrives', () => {
+  it('is applied only once if it is delivered repeatedly', () => {
     const { desk } = played([order(1, { do: strike })]);
     const { length } = desk.session.log();
     expect(desk.take({ t: 'orders', after: 0, upTo: 1, orders: [order(1, { do: strike })] })).toBe(true);
@@ -144,7 +144,7 @@ describe('an order', () => {
   });
 });
 
-it('a long log goes in pieces that fit into a message', () => {
+it('splits a long log into chunks that fit in a message', () => {
   const { desk } = played([]);
   for (let deed = 0; deed < 900; deed++)
     desk.session.submit({ type: deed % 2 === 0 ? 'pauseNode' : 'resumeNode', node: 'NODE2' });
@@ -162,7 +162,7 @@ it('a long log goes in pieces that fit into a message', () => {
   expect(follower.session.hash()).toBe(desk.session.hash());
 });
 
-it('a browser that takes over a seat does not repeat a fault when the orders arrive after the log', () => {
+it('a browser that takes over a seat does not repeat a fault when instructor commands arrive after the log', () => {
   const orders = [order(1, { do: strike })];
   const { session } = played(orders).desk;
   const log = session.log();

@@ -55,7 +55,7 @@ describe('play', { timeout: 180_000 }, () => {
     expect(result.events.at(-1)).toMatchObject({ type: 'level.ended', data: { outcome: 'won' } });
   });
 
-  it('ends quietly when its reader has seen enough', async () => {
+  it('exits quietly when stdout is closed', async () => {
     const child = spawn(process.execPath, [
       '--import',
       'tsx',
@@ -69,14 +69,14 @@ describe('play', { timeout: 180_000 }, () => {
     expect([code, errors]).toEqual([0, '']);
   });
 
-  it('gives 1 when the level is not won', async () => {
+  it('exits with 1 if the level is not won', async () => {
     expect((await sim('play', '01-first-cluster')).code).toBe(1);
     const early = await sim('play', '01-first-cluster', '--solution', '--until', '30m', '--json');
     expect(early.code).toBe(1);
     expect(JSON.parse(early.out)).toMatchObject({ outcome: 'running', report: { endedAtMs: 1_800_000 } });
   });
 
-  it('plays a file of commands, as steps or bare', async () => {
+  it('plays a file that mixes steps and bare commands', async () => {
     const commands = file(
       'commands.yaml',
       [
@@ -86,44 +86,47 @@ describe('play', { timeout: 180_000 }, () => {
     );
     const { code, out } = await sim('play', '01-first-cluster', '--commands', commands, '--until', '5m');
     expect(code).toBe(1);
-    expect(out).toContain('0:02:30  NODE1: Windows is running');
+    expect(out).toContain('0:02:30  Windows started on NODE1');
   });
 
-  it('says in the terms of the product why a step was refused', async () => {
+  it('explains why a step was rejected', async () => {
     const commands = file('refused.yaml', '- { type: pressPowerButton, device: NODE1 }');
     const { out } = await sim('play', '01-first-cluster', '--commands', commands, '--until', '1m');
-    expect(out).toContain('Step 1, pressPowerButton, was refused: The device has no power');
+    expect(out).toContain('Step 1 (pressPowerButton) was rejected: The device has no power');
   });
 
-  it('tells of the steps that came after the end of the run', async () => {
+  it('reports steps that are scheduled after the run ends', async () => {
     const commands = file(
       'late.yaml',
       '- { type: pressPowerButton, device: DC1 }\n- { wait: 9h, do: { type: pressPowerButton, device: NODE2 } }',
     );
     const { out } = await sim('play', '01-first-cluster', '--commands', commands);
     expect(out).toContain('Outcome         lost');
-    expect(out).toContain('Step 2, pressPowerButton, was refused: The run has ended.');
+    expect(out).toContain('Step 2 (pressPowerButton) was rejected: The run has ended.');
   });
 
   it.each([
     [['play'], 'Specify either a level or a save.'],
-    [['play', 'nowhere'], 'There is no level "nowhere".'],
+    [['play', 'nowhere'], 'The level "nowhere" was not found.'],
     [['play', '01-first-cluster', '--seed', 'x'], 'Use a whole number from 0 to 4294967295.'],
     [['play', '01-first-cluster', '--until', 'soon'], 'Use a duration such as 90s'],
     [['play', '01-first-cluster', '--fast'], "unknown option '--fast'"],
     [['play', '01-first-cluster', '--seed'], "'--seed <number>' argument missing"],
     [['play', '01-first-cluster', '--solution', '--commands', 'x'], 'cannot be used with'],
-    [['play', '01-first-cluster', '--commands', 'no-such-file.yaml'], 'There is no file'],
+    [
+      ['play', '01-first-cluster', '--commands', 'no-such-file.yaml'],
+      'The file "no-such-file.yaml" was not found.',
+    ],
     [['play', '01-first-cluster', 'another'], "unexpected argument 'another'"],
     [['dance'], "unknown command 'dance'"],
     [[], 'play [options] [level]'],
-  ])('refuses %j with 2', async (words, message) => {
+  ])('exits with 2 for %j', async (words, message) => {
     const { code, out, errors } = await sim(...words);
     expect([code, out]).toEqual([2, '']);
     expect(errors).toContain(message);
   });
 
-  it('names file, line and remedy of a wrong command', async () => {
+  it('reports the file and line of an invalid command', async () => {
     const bad = file(
       'bad.yaml',
       '- { type: pressPowerButton, device: NODE1 }\n- { type: pressPowerButtons, device: NODE1 }\n',
@@ -137,22 +140,22 @@ describe('play', { timeout: 180_000 }, () => {
 });
 
 describe('levels', { timeout: 180_000 }, () => {
-  it('names file, line, column, what was meant and what to do', async () => {
+  it('reports the position of an unknown key and suggests a correction', async () => {
     const level = brokenLevel('level.yaml', (text) => text.replace('mailUsers', 'mailUser'));
     const { code, errors } = await sim('levels', level);
     expect(code).toBe(2);
     expect(errors).toMatch(
-      /level\.yaml:9:1: mailUser: There is no key "mailUser" here\.\n {2}Did you mean "mailUsers"\?/,
+      /level\.yaml:9:1: mailUser: The key "mailUser" is not valid here\.\n {2}Did you mean "mailUsers"\?/,
     );
     expect(errors).not.toMatch(/\bat .*\.ts:\d+/);
   });
 
-  it('names a port that does not exist', async () => {
+  it('suggests a correction for an unknown port', async () => {
     const level = brokenLevel('level.yaml', (text) => text.replace('LAN-SW1/psu1', 'LAN-SW1/psu2'));
     expect((await sim('levels', level)).errors).toContain('Did you mean LAN-SW1/psu1?');
   });
 
-  it('tells broken YAML and a missing file', async () => {
+  it('reports invalid YAML and missing files', async () => {
     const level = brokenLevel('text.de.yaml', (text) => `${text}\n]`);
     expect(await sim('levels', level)).toMatchObject({
       code: 2,
@@ -166,16 +169,18 @@ describe('levels', { timeout: 180_000 }, () => {
     });
   });
 
-  it('proves a level in which a blunder gets a better medal than expected, and says so', async () => {
+  it('passes with a note if a faulty run earns a better medal than expected', async () => {
     const level = brokenLevel('blunders.yaml', (text) =>
       text.replace(/(id: tries-a-failure[\s\S]*?outcome: won)/, '$1, medal: bronze'),
     );
     const { code, out, errors } = await sim('levels', level, '--seeds', '1');
     expect([code, errors]).toEqual([0, '']);
-    expect(out).toContain('Note: seed 1, blunder tries-a-failure: medal gold, better than bronze');
+    expect(out).toContain(
+      'Note: seed 1, faulty run tries-a-failure: The run earned a better medal than expected ("gold" instead of "bronze").',
+    );
   });
 
-  it('does not prove a level whose solution does not win', async () => {
+  it('fails if the reference solution does not win', async () => {
     const level = brokenLevel('solution.yaml', (text) =>
       text.replace(
         'connectCable, cableKind: power, from: NODE2/psu1',
@@ -185,13 +190,13 @@ describe('levels', { timeout: 180_000 }, () => {
     const { code, errors } = await sim('levels', level, '--seeds', '1');
     expect(code, errors).toBe(1);
     expect(errors).toContain(
-      'step 3 of the solution, disconnectCable, is refused: There is no cable in power supply 1 of NODE2. (port.empty)',
+      'Step 3 of the reference solution (disconnectCable) was rejected. No cable is connected to power supply 1 of NODE2. (port.empty)',
     );
   });
 });
 
 describe('replay', () => {
-  it('agrees with a save and refuses a changed one', async () => {
+  it('verifies a valid save and rejects a modified one', async () => {
     const level = levelOne();
     const session = createSession({ level, seed: 8 });
     runScript(session, level.reference.slice(0, 16), 300_000);
@@ -201,13 +206,13 @@ describe('replay', () => {
     expect(JSON.parse(good.out)).toMatchObject({ ok: true, hash: save.hash, seed: 8, commands: 16 });
     const bad = await sim('replay', file('bad.json', JSON.stringify({ ...save, seed: 9 })));
     expect(bad).toMatchObject({ code: 2, out: '' });
-    expect(bad.errors).toContain('its seal does not match');
+    expect(bad.errors).toContain('Its checksum does not match');
     expect((await sim('replay', 'no-such-file.json')).code).toBe(2);
   });
 });
 
 describe('commands', () => {
-  it('lists every command with fields and place', async () => {
+  it('lists every command with its fields and its location in the interface', async () => {
     const list = JSON.parse((await sim('commands', '--json')).out) as {
       type: string;
       place: string;
@@ -221,15 +226,15 @@ describe('commands', () => {
   });
 });
 
-describe('the process', () => {
-  it('ends with the exit code and without a stack trace', async () => {
+describe('CLI process', () => {
+  it('exits with an error code and no stack trace', async () => {
     const root = fileURLToPath(new URL('../../..', import.meta.url));
     const run = spawnSync(process.execPath, ['--import', 'tsx', 'src/cli/main.ts', 'play', 'nowhere'], {
       cwd: root,
       encoding: 'utf8',
     });
     expect([run.status, run.stdout]).toEqual([2, '']);
-    expect(run.stderr).toContain('There is no level "nowhere".');
+    expect(run.stderr).toContain('The level "nowhere" was not found.');
     expect(run.stderr).not.toMatch(/\bat .*:\d+:\d+/);
   }, 120_000);
 });

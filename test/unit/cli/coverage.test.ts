@@ -74,7 +74,7 @@ describe('coverage', async () => {
     expect(of('N-7')?.proofs).toContain('test/scenarios/nodes.yaml: N-7-paused-node-is-no-target');
     expect(of('P-22')?.proofs).toContain('test/scenarios/nodes.yaml: N-7-paused-node-is-no-target');
     expect(of('R-57')?.proofs).toContain(
-      'test/unit/domain/cluster/policy.test.ts: only one Distributed Transaction Coordinator a cluster (R-57)',
+      'test/unit/domain/cluster/policy.test.ts: allows only one Distributed Transaction Coordinator per cluster (R-57)',
     );
   });
 

@@ -53,7 +53,7 @@ it('finds exams, objectives, questions and levels in any letter case and as .yml
   ]);
 });
 
-it('imports a level with such file names', () => {
+it('imports a level with uppercase .yml file names', () => {
   const level = compileLevelFiles(new Map(uppercaseLevel.filter(([path]) => isLevelFile(path))));
   expect(level).toMatchObject({ ok: true, value: { id: '90-ours', texts: { en: {}, de: {} } } });
 });
@@ -86,7 +86,7 @@ it('exits with 2 and reports every broken or ignored file', async () => {
     /clusters-in-brief\.YAML:1:2: id: .*built-in/,
     /Rename it to notepad\.yaml/,
     /folder\.yaml:1:1: This path cannot be read/,
-    /second\.yaml:1:\d+: id: .*twice/,
+    /second\.yaml:1:\d+: id: .*more than once/,
     /90-x\/level\.yaml:\d+:\d+: /,
   ])
     expect(errors()).toMatch(message);

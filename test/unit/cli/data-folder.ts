@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-/** A data folder that lasts for one test, and an output that records errors. */
+/** Creates a data folder that is deleted after the test, and an output stream that records errors. */
 export function dataFolder(files: Readonly<Record<string, string | Uint8Array>>) {
   const folder = mkdtempSync(join(tmpdir(), 'data-folder-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -25,7 +25,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const stock = readStock();
 const exam = stock.exams.find(({ id }) => id === 'exchange-clusters') ?? expect.fail();
 
-/** An exam in which only the first room was played. */
+/** An exam attempt in which only the first lab was played. */
 const sitting: Sitting = [
   { act: 'goTo', task: 25 } as const,
   { act: 'beginRoom' } as const,
@@ -35,7 +35,7 @@ const sitting: Sitting = [
 const room = sitting.tasks[25] ?? expect.fail();
 const seed = room.kind === 'room' ? room.seed : 0;
 
-/** The solution of the room's level, played by a script or by the hands of a trainee. */
+/** Plays the lab's reference solution as the specified actor. */
 function solved(actor: 'script' | 'trainee:1'): Session {
   const level = loadLevel(room.id);
   if (!level.ok) return expect.fail();
@@ -70,17 +70,17 @@ async function verdictOn(text: string): Promise<string> {
   return `${code} ${lines.join('\n')}`;
 }
 
-it('a room that was won counts by its medal, and only when a trainee has won it', async () => {
+it('grades a completed lab by its medal, but only if a trainee completed it', async () => {
   const own = solved('trainee:1');
   const evidence = evidenceOf(own.save(), own.report());
   expect(evidence.result.rooms[room.id]).toBe(100);
-  expect(await verdictOn(JSON.stringify(evidence))).toMatch(/^0 [\s\S]*The evidence agrees/);
+  expect(await verdictOn(JSON.stringify(evidence))).toMatch(/^0 [\s\S]*Verification succeeded/);
   const scripted = solved('script');
   const verdict = await verdictOn(JSON.stringify(evidenceOf(scripted.save(), scripted.report())));
-  expect(verdict).toMatch(/^1 [\s\S]*somebody else has acted/);
+  expect(verdict).toMatch(/^1 [\s\S]*actions that the candidate did not perform/);
 });
 
-it('a room of which each seed is another case is lived through as the same case', async () => {
+it('replays a lab with the variant that its seed selects', async () => {
   const [level] = stock.rooms.filter(({ level: id }) => id === '26-another-colleague');
   const known = levelCalled(level?.level ?? '');
   expect(known.twists).toBeDefined();
@@ -96,10 +96,10 @@ it('a room of which each seed is another case is lived through as the same case'
   const result = mark(exam, { tasks }, stock, new Map([[known.id, session.report()]]));
   const old = { ...stock, rooms: [] };
   const verdict = await verdictOn(JSON.stringify(makeEvidence(exam, old, { ...content, result })));
-  expect(verdict).toMatch(/^0 [\s\S]*The evidence agrees/);
+  expect(verdict).toMatch(/^0 [\s\S]*Verification succeeded/);
 });
 
-it('a room that was played with an earlier release is marked by the rules of then', async () => {
+it("grades a lab from an earlier release under that release's rules", async () => {
   const save = readFileSync(
     new URL('../../released/9/04-first-virtual-server.end.json', import.meta.url),
     'utf8',
@@ -120,12 +120,12 @@ it('a room that was played with an earlier release is marked by the rules of the
   const result = mark(exam, { tasks }, stock, new Map([[then.id, session.report()]]));
   const verdict = await verdictOn(JSON.stringify(makeEvidence(exam, old, { ...content, result })));
   expect(result.rooms[then.id]).toBeGreaterThanOrEqual(70);
-  expect(verdict).toMatch(/^0 [\s\S]*draw of the tasks is not checked[\s\S]*played under rules 9/);
+  expect(verdict).toMatch(/^0 [\s\S]*task selection was not verified[\s\S]*Played with rules version 9/);
 });
 
-it('a file that is no evidence is refused with what is wrong in it', async () => {
-  expect(await verdictOn('{')).toMatch(/^2 .*no JSON/);
-  expect(await verdictOn('{}')).toMatch(/^2 .*no evidence/);
+it('rejects an invalid evidence file and explains why', async () => {
+  expect(await verdictOn('{')).toMatch(/^2 .*not valid JSON/);
+  expect(await verdictOn('{}')).toMatch(/^2 .*not a valid evidence file/);
   expect(await verdictOn('['.repeat(200))).toMatch(/^2 /);
   const evidence = evidenceOf({}, { medal: 'none', objectives: [] });
   expect(await verdictOn(JSON.stringify({ ...evidence, finishedAt: 3 }))).toMatch(/^2 .*damaged/);

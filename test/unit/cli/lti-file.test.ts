@@ -23,13 +23,13 @@ it.each([
 
 it.each([
   [/:6:4: platforms\[0\]\.clientID: .*\n {2}Did you mean "clientId"/, json.replace('clientId', 'clientID')],
-  [/:8:5: .*\n {2}Put quotation marks/, json.replace('"1"', '1')],
+  [/:8:5: .*\n {2}Enclose the value in quotation marks/, json.replace('"1"', '1')],
   [/:2:2: address: .*\n.*https/, json.replace('https://room', 'room')],
   [/:9:4: This is not valid JSON/, json.replace('"1"', '"1",')],
   [/:7:4: This is not valid JSON/, json.replace('"room",', '"room"')],
   [/:1:1: The file is empty/, ''],
   [/512 kB/, json + ' '.repeat(600_000)],
-  [/nested deeper/, '['.repeat(1000)],
+  [/nested more than \d+ levels deep/, '['.repeat(1000)],
 ])('rejects lti.json with %s', (message, content) => {
   expect(read(content)).toEqual({ ok: false, error: 2, printed: expect.stringMatching(message) });
 });

@@ -4,7 +4,7 @@ import { objectiveTable } from '../../../src/cli/items/objective-table.ts';
 import { levelsRoot } from '../../../src/cli/load-level.ts';
 import { runCli } from '../../../src/cli/run.ts';
 
-it('objectives are counted, and a level that the coach leads is no room', () => {
+it('counts content per exam objective and does not count coached levels as labs', () => {
   const objectives = ['70-223.prepare-hardware', 'ours'].map((id) => ({
     id,
     exam: '',
@@ -13,15 +13,15 @@ it('objectives are counted, and a level that the coach leads is no room', () => 
   }));
   const levels = [join(levelsRoot, '01-first-cluster'), join(levelsRoot, '00-first-five-minutes')];
   expect(objectiveTable(objectives, [{ objective: 'ours' }], levels)).toEqual([
-    'objective                levels   rooms   items',
-    '70-223.prepare-hardware       2       1       0',
-    'ours                          0       0       1',
-    'Without a room: ours',
-    'Without items: 70-223.prepare-hardware',
+    'objective                   levels       labs  questions',
+    '70-223.prepare-hardware          2          1          0',
+    'ours                             0          0          1',
+    'Objectives without a lab: ours',
+    'Objectives without questions: 70-223.prepare-hardware',
   ]);
 });
 
-it('behaviour cases are chosen by the objective that their file names', async () => {
+it('filters test scenarios by the exam objective that their file declares', async () => {
   const run = async (...words: readonly string[]) => {
     const lines: string[] = [];
     const line = (text: string) => lines.push(text);
@@ -29,5 +29,5 @@ it('behaviour cases are chosen by the objective that their file names', async ()
   };
   const [disks, nodes] = ['test/scenarios/maintenance-mode.yaml', 'test/scenarios/nodes.yaml'];
   expect(await run(disks, nodes, '--objective', '70-284.storage')).toBe(await run(disks));
-  expect(await run(disks, '--objective', 'storage')).toMatch(/^2 .*No case[\s\S]*70-284.storage/);
+  expect(await run(disks, '--objective', 'storage')).toMatch(/^2 .*No scenario covers[\s\S]*70-284.storage/);
 });

@@ -27,7 +27,7 @@ beforeAll(() => {
   for (const name of ['exams', 'items']) mkdirSync(join(folder, name));
   const objectives = [{ id: objective, exam: 'Ours', source: 'ours', text: { en: 'Accounts' } }];
   const [known] = (parse(readFileSync('items/accounts.yaml', 'utf8')) as { items: Item[] }).items;
-  // JSON is YAML.
+  // JSON is valid YAML.
   writeFileSync(join(folder, 'exams/objectives.yaml'), JSON.stringify({ objectives }));
   writeFileSync(join(folder, 'exams/ours.yaml'), JSON.stringify(exam));
   const items = [{ ...known, id: 'our-question', objective }];
@@ -42,7 +42,7 @@ async function run(...words: readonly string[]): Promise<string> {
   return `${code} ${said.join('\n')}`;
 }
 
-it('a training centre has exams, questions and subjects of its own, of which the exams of the product know nothing', async () => {
+it('supports custom exams, questions and objectives without affecting the built-in exams', async () => {
   expect(source.exams().map(({ id }) => id)).toEqual([
     'ours',
     'availability',
@@ -52,7 +52,9 @@ it('a training centre has exams, questions and subjects of its own, of which the
   ]);
   const [own, builtIn] = [source.stockOf('ours'), source.stockOf('availability')];
   expect(builtIn.items.some(({ id }) => id === 'our-question')).toBe(false);
-  expect(await run('items', '--only', 'our-question', '--data', folder)).toBe('0 1 items, 0 wrong keys.');
+  expect(await run('items', '--only', 'our-question', '--data', folder)).toBe(
+    '0 Questions checked: 1. Answer key errors: 0.',
+  );
   const [first] = own.exams;
   const sitting = afterAct(beginSitting(first ?? expect.fail(), own, 1), { act: 'finish' }, 60_000);
   expect(sitting.tasks.map(({ id }) => id)).toEqual(['our-question']);
@@ -60,11 +62,11 @@ it('a training centre has exams, questions and subjects of its own, of which the
   const content = { begunAt: 1, finishedAt: 2, sitting, rooms: {}, result };
   const file = join(folder, 'evidence.json');
   writeFileSync(file, JSON.stringify(makeEvidence(first ?? expect.fail(), own, content)));
-  expect(await run('evidence', file, '--data', folder)).toMatch(/^0 .*Ours[\s\S]*agrees/);
-  expect(await run('evidence', file)).toMatch(/^1 [\s\S]*no exam ours/);
+  expect(await run('evidence', file, '--data', folder)).toMatch(/^0 .*Ours[\s\S]*Verification succeeded/);
+  expect(await run('evidence', file)).toMatch(/^1 [\s\S]*Exam ours is missing/);
 });
 
-it('mistakes in its files are told, and the exams of the product stay', () => {
+it('reports errors in a custom exam and still offers the built-in exams', () => {
   writeFileSync(join(folder, 'exams/ours.yaml'), JSON.stringify({ ...exam, minutes: 'five' }));
   said.length = 0;
   expect(source.exams().map(({ id }) => id)).not.toContain('ours');

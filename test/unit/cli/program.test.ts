@@ -18,7 +18,7 @@ async function run(line: string, ...more: readonly string[]) {
 }
 
 const data = join(folder, 'data');
-/** Keeps a server that starts by mistake off the network and out of the home folder. */
+/** If a server starts by mistake, these flags keep it off the network and out of the home folder. */
 const isolated = ['--host', '127.0.0.1', '--no-open', '--data', data];
 const simCommands = [
   'play',
@@ -72,7 +72,7 @@ describe('argument parsing', () => {
   it.each([
     ['clas', "unknown command 'clas'"],
     ['--port=0', 'from 1 to 65535'],
-    ['sim commands --json --json', "'--json' is given twice"],
+    ['sim commands --json --json', "'--json' cannot be specified more than once"],
     ['sim commands --json=yes', 'unknown option'],
     ['sim items --only --data', "'--only <id>' argument missing"],
     ['sim play --from save.json --seed 1', 'cannot be used with'],
@@ -80,7 +80,10 @@ describe('argument parsing', () => {
     ['scorm', "missing required argument 'content'"],
     ['scorm course --version', 'requires 1.2 or 2004'],
     ['scorm course --version 3', '1.2, 2004'],
-    ['scorm --version 2004 01-first-cluster --language=constructor', 'no title in the language'],
+    [
+      'scorm --version 2004 01-first-cluster --language=constructor',
+      'title is not available in the language',
+    ],
   ])('rejects "%s" with exit code 2', async (line, message) => {
     expect(await run(line)).toEqual({ code: 2, out: '', errors: expect.stringContaining(message) });
   });

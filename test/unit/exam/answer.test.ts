@@ -15,12 +15,12 @@ const item: PracticeItem = {
   text: {},
 };
 
-it('an answer is right when it is all that is right, and nothing else', () => {
+it('an answer is correct only if it contains exactly the correct options', () => {
   const answers = [['b'], ['a'], [], ['a', 'b']];
   expect(answers.map((answer) => isRightAnswer(item, answer))).toEqual([true, false, false, false]);
 });
 
-it('where an order or partners are asked for, each has to be in its place', () => {
+it('sequence and matching questions require every option in the correct position', () => {
   for (const kind of ['sequence', 'match'] as const) {
     const answers = [
       ['a', 'b', 'c'],
@@ -37,7 +37,7 @@ it('where an order or partners are asked for, each has to be in its place', () =
   }
 });
 
-it('an answer is whole when nothing is left to choose', () => {
+it('an answer is complete when every required selection is made', () => {
   const answers = [[], ['a'], ['a', '', 'c'], ['c', 'b', 'a']];
   const wholeOf = (kind: PracticeItem['kind']) =>
     answers.map((answer) => isWholeAnswer({ ...item, kind }, answer));
@@ -46,7 +46,7 @@ it('an answer is whole when nothing is left to choose', () => {
     expect(wholeOf(kind)).toEqual([false, false, false, true]);
 });
 
-it('an order follows from its seed and its name alone, and seeds give different ones', () => {
+it('shuffling is deterministic for a seed and name, and varies between seeds', () => {
   const list = [1, 2, 3, 4, 5];
   expect(shuffled(list, 7, 'x')).toEqual(shuffled(list, 7, 'x'));
   expect(shuffled(list, 7, 'x').toSorted()).toEqual(list);
@@ -54,7 +54,7 @@ it('an order follows from its seed and its name alone, and seeds give different 
   expect(new Set(orders).size).toBeGreaterThan(15);
 });
 
-it('a question of a held exam is drawn and told as it is written, without its key', () => {
+it('a hosted exam question keeps its screen and case study but omits the answer key', () => {
   const { items } = readStock();
   const area = items.find(({ kind }) => kind === 'hotArea') ?? expect.fail();
   const told = items.find(({ study }) => study !== undefined) ?? expect.fail();

@@ -3,15 +3,15 @@ import { attemptsLeft, notLater, usedOnReturn } from '#exam';
 
 const HOUR = 3_600_000;
 
-describe('the time that was used when somebody comes back', () => {
+describe('time used when a candidate returns', () => {
   const kept = { usedMs: 5000, seenAt: 100_000 };
 
-  it('has what passed meanwhile in it, unless one may leave', () => {
+  it('includes the time away unless saveAndReturn is set', () => {
     expect(usedOnReturn(kept, 130_000, { saveAndReturn: false })).toBe(35_000);
     expect(usedOnReturn(kept, 130_000, { saveAndReturn: true })).toBe(5000);
   });
 
-  it('is never less than before, wherever the clock was set', () => {
+  it('does not decrease if the clock was set back', () => {
     expect(usedOnReturn(kept, 0, { saveAndReturn: false })).toBe(5000);
   });
 });
@@ -19,14 +19,14 @@ describe('the time that was used when somebody comes back', () => {
 describe('attempts', () => {
   const exam = { attempts: { count: 2, waitHours: 24 } };
 
-  it('come back one by one, each when its time has passed', () => {
+  it('become available individually as each waiting period ends', () => {
     expect(attemptsLeft(exam, [], 0)).toEqual({ left: 2, againAt: null });
     expect(attemptsLeft(exam, [0], HOUR)).toEqual({ left: 1, againAt: null });
     expect(attemptsLeft(exam, [0, HOUR], 2 * HOUR)).toEqual({ left: 0, againAt: 24 * HOUR });
     expect(attemptsLeft(exam, [0, HOUR], 24 * HOUR)).toEqual({ left: 1, againAt: null });
   });
 
-  it('that a wrong clock put into the future are over a day after it was set right', () => {
+  it('with future timestamps expire one day after the clock is corrected', () => {
     const year = 365 * 24 * HOUR;
     const begun = notLater([year, year + HOUR], HOUR);
     expect(attemptsLeft(exam, begun, HOUR).againAt).toBe(25 * HOUR);

@@ -24,7 +24,7 @@ text:
   en: { title: Trial, lead: A trial. }
 `;
 
-/** The faults of an exam in which something was replaced: line, code and what the limit is. */
+/** Replaces text in the exam file and returns the line, code and limit of each resulting error. */
 function faultsWith(find: string, replace: string): readonly string[] {
   expect(written).toContain(find);
   writeFileSync(join(folder, 'trial.yaml'), written.replace(find, replace));
@@ -34,8 +34,8 @@ function faultsWith(find: string, replace: string): readonly string[] {
     : read.error.map(({ line, code, params }) => `${line} ${code} ${params['limit'] ?? ''}`);
 }
 
-describe('an exam', () => {
-  it('is taken when it can be held', () => {
+describe('exam file', () => {
+  it('is accepted if it is valid', () => {
     expect(faultsWith('A trial', 'Our trial')).toEqual([]);
   });
 
@@ -46,12 +46,12 @@ describe('an exam', () => {
     ['items: 4', 'items: 50', `7 value.range ${stock.items.filter(isOfStorage).length}`],
     ['rooms: 1', 'rooms: 5', `7 value.range ${stock.rooms.filter(hasStorage).length}`],
     ['minutes: 60', 'minutes: 10', '2 value.range 22'],
-  ])('with %s turned into %s is refused with the place', (find, replace, fault) => {
+  ])('reports the error and its line if %s is changed to %s', (find, replace, fault) => {
     expect(faultsWith(find, replace)).toContain(fault);
   });
 });
 
-it('levels can name just the objectives that there are, and each exam has its texts in every language', () => {
+it('levels and exams use the same list of objectives, and every exam is fully translated', () => {
   expect(stock.objectives.map(({ id }) => id).toSorted()).toEqual(examObjectives.toSorted());
   for (const { id, text } of stock.exams)
     expect([id, Object.keys(text).toSorted()]).toEqual([id, ['de', 'en']]);

@@ -13,7 +13,7 @@ const files = builtInItems().map((path) => {
 });
 const written = files.flatMap(({ items }) => items);
 
-/** How many options of a question are called right. */
+/** Checks the number of options that are marked correct, for each kind of question. */
 const isCountOf: Readonly<Record<Item['kind'], (count: number, item: Item) => boolean>> = {
   single: (count) => count === 1,
   multiple: (count, { options }) => count > 1 && count < options.length,
@@ -22,15 +22,15 @@ const isCountOf: Readonly<Record<Item['kind'], (count: number, item: Item) => bo
   hotArea: (count) => count === 1,
 };
 
-describe('the questions', () => {
-  it.each(files)('of $name have keys that the engine confirms', ({ items }) => {
+describe('built-in questions', () => {
+  it.each(files)('in $name have answer keys that the simulator confirms', ({ items }) => {
     const found = items.map(({ item, locate }) => proveItem(item, locate));
     expect(found.flatMap((proved): readonly unknown[] => (proved.ok ? proved.value : proved.error))).toEqual(
       [],
     );
   });
 
-  it('have names of their own, right answers, and texts in every language', () => {
+  it('have unique IDs, a valid number of correct options and text in every language', () => {
     const ids = written.map(({ item }) => item.id);
     expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
     for (const { item } of written) {
@@ -40,7 +40,7 @@ describe('the questions', () => {
     }
   });
 
-  it('do not lean on the one before them, since they are drawn', () => {
+  it('do not refer to a previous question, because the order is random', () => {
     const questions = written.flatMap(({ item }) => Object.values(item.text).map(({ question }) => question));
     expect(questions.filter((question) => /^(The same|D(er|ie|as)selbe)/.test(question))).toEqual([]);
   });
@@ -51,7 +51,7 @@ describe('the questions', () => {
   });
 });
 
-/** The same question with its key turned round: another option is called right. */
+/** Returns a copy of the question in which an incorrect option is marked correct. */
 function turned({ options, ...item }: Item): Item {
   const [first, second] = [options.find(({ right }) => right), options.find(({ right }) => !right)];
   const swap = options.map(({ right: _, ...option }) =>
@@ -61,7 +61,7 @@ function turned({ options, ...item }: Item): Item {
   return { ...item, options: swap };
 }
 
-it('a key that was turned round is found, with the option', () => {
+it('validation detects a wrong answer key and identifies the option', () => {
   const single = written.filter(({ item }) => item.kind === 'single');
   for (const { item, locate } of single.slice(0, 10)) {
     const proved = proveItem(turned(item), locate);
@@ -70,7 +70,7 @@ it('a key that was turned round is found, with the option', () => {
   }
 });
 
-it('a browser gets texts and keys, and nothing that proves them', () => {
+it('the browser receives text and answer keys but no validation steps', () => {
   const { items } = readStock();
   expect(items).toHaveLength(written.length);
   for (const item of items) {

@@ -20,7 +20,7 @@ const rules = {
   ],
 };
 
-/** An exam in which the first so many questions were answered right, and all others wrong. */
+/** Returns an attempt in which only the first `correctCount` questions are answered correctly. */
 const withRight = (right: number): Pick<Sitting, 'tasks'> => ({
   tasks: items.map(({ id, objective }, index) => ({
     kind: 'item',
@@ -33,21 +33,21 @@ const withRight = (right: number): Pick<Sitting, 'tasks'> => ({
 });
 const pointsFor = (right: number) => mark(rules, withRight(right), { items }, new Map());
 
-describe('marking', () => {
-  it('gives 700 for exactly what is enough, 1000 for everything and 0 for nothing', () => {
+describe('grading', () => {
+  it('awards 700 points at the passing threshold, 1000 for all correct and 0 for none', () => {
     const results = [0, 12, 13, 14, 20].map(pointsFor);
     expect(results.map(({ points }) => points)).toEqual([0, 646, 700, 742, 1000]);
     expect(results.map(({ isPassed }) => isPassed)).toEqual([false, false, true, true, true]);
   });
 
-  it('says nothing of an objective with less than three tasks', () => {
+  it('omits the score for an objective with fewer than three tasks', () => {
     expect(pointsFor(9).objectives).toEqual([
       { objective: 'many', tasks: 18, share: 0.5 },
       { objective: 'few', tasks: 2, share: null },
     ]);
   });
 
-  it('counts a room as much as some questions, by its grade; one that was not entered counts nothing', () => {
+  it('weights a lab as several questions and gives no credit for an unplayed lab', () => {
     const room: Task = {
       kind: 'room',
       id: 'r',
@@ -66,7 +66,7 @@ describe('marking', () => {
   });
 });
 
-it('a room has the grade of its medal, or of what was reached without one', () => {
+it('grades a lab by its medal, or by the objectives met if there is no medal', () => {
   const [met, open] = [{ metAtMs: 1 }, { metAtMs: null }];
   const grade = (medal: RoomReport['medal'], ...objectives: RoomReport['objectives']) =>
     gradeOf({ medal, objectives });

@@ -20,8 +20,8 @@ const exam: Exam = {
 const lived = (sitting: Sitting, ...acts: readonly Act[]): Sitting =>
   acts.reduce((now, act, index) => afterAct(now, act, (index + 1) * 1000), sitting);
 
-describe('the tasks of an exam', () => {
-  it('follow from the seed, are as many as its rules say, and none comes twice', () => {
+describe('exam tasks', () => {
+  it('are determined by the seed, match the configured counts and are unique', () => {
     for (const seed of [1, 2, 3, 4, 5, 6, 7, 8]) {
       const { tasks } = beginSitting(exam, stock, seed);
       expect(beginSitting(exam, stock, seed).tasks).toEqual(tasks);
@@ -32,7 +32,7 @@ describe('the tasks of an exam', () => {
     expect(new Set(firsts).size).toBeGreaterThan(3);
   });
 
-  it('ask no point twice, unless there is nothing else to ask', () => {
+  it('do not test the same point twice unless no alternative exists', () => {
     const pointOf = new Map(stock.items.map(({ id, point }) => [id, point]));
     for (const one of stock.exams)
       for (let seed = 0; seed < 100; seed++) {
@@ -43,7 +43,7 @@ describe('the tasks of an exam', () => {
     expect(beginSitting(exam, { ...stock, items }, 1).tasks).toHaveLength(9);
   });
 
-  it('have the questions of a case study together, all of them and in their order', () => {
+  it('keep all questions of a case study together and in order', () => {
     const objective = '70-293.plan-clusters';
     const { tasks } = beginSitting(
       { ...exam, tasks: [{ objective, rooms: 1, items: 2, cases: 2 }] },
@@ -58,7 +58,7 @@ describe('the tasks of an exam', () => {
     expect(alone.map((item) => item?.study)).toEqual([undefined, undefined]);
   });
 
-  it('do not depend on what other objectives have to offer', () => {
+  it('do not depend on the questions available for other objectives', () => {
     const more: Stock = {
       ...stock,
       items: stock.items.filter(({ objective }) => objective !== '70-284.storage'),
@@ -67,10 +67,10 @@ describe('the tasks of an exam', () => {
   });
 });
 
-describe('an act', () => {
+describe('candidate action', () => {
   const begun = beginSitting(exam, stock, 1);
 
-  it('answers the task that is shown, and the last answer stands with its time', () => {
+  it('answers the current task and keeps the latest answer with its timestamp', () => {
     const { tasks } = lived(
       begun,
       { act: 'answer', answer: ['a'] },
@@ -87,7 +87,7 @@ describe('an act', () => {
     expect(tasks.map((task) => isDone(task, singles))).toEqual([true, true, ...Array(7).fill(false)]);
   });
 
-  it('begins and ends a room once', () => {
+  it('starts and ends a lab only once', () => {
     const acts: readonly Act[] = [
       { act: 'goTo', task: 5 },
       { act: 'endRoom' },
@@ -99,7 +99,7 @@ describe('an act', () => {
     expect(lived(begun, ...acts).tasks[5]).toMatchObject({ begunAt: 3000, endedAt: 5000 });
   });
 
-  it('changes nothing where it makes no sense, and nothing after the end', () => {
+  it('is ignored if it is invalid or the exam has ended', () => {
     expect(lived(begun, { act: 'goTo', task: 9 }, { act: 'beginRoom' })).toEqual(begun);
     const ended = lived(begun, { act: 'finish' });
     expect(ended.finishedAt).toBe(1000);

@@ -9,7 +9,7 @@ const bytes = (...parts: (string | readonly number[])[]): Uint8Array =>
   Buffer.concat(parts.map((part) => Buffer.from(part as string, 'utf8')));
 const wide = (text: string): Buffer => Buffer.from(text, 'utf16le');
 
-/** German letters and the quotation marks of Word, as Windows-1252 has them. */
+/** Encodes German letters and typographic punctuation as Windows-1252. */
 function western(text: string): Uint8Array {
   const marks: Readonly<Record<string, number>> = {
     '„': 0x84,
@@ -22,21 +22,21 @@ function western(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => marks[letter] ?? letter.charCodeAt(0));
 }
 
-/** The ways in which editors, Windows and spreadsheets save a text. */
+/** Encodings that common editors and spreadsheet programs produce. */
 const encodings: Readonly<Record<string, (text: string) => Uint8Array>> = {
   'UTF-8': (text) => bytes(text),
   'UTF-8 with a byte-order mark': (text) => bytes('\ufeff', text),
   'UTF-16, as Notepad saves "Unicode"': (text) => wide(`\ufeff${text}`),
-  'UTF-16 with the large byte first': (text) => wide(`\ufeff${text}`).swap16(),
-  'UTF-16 without a mark': (text) => wide(text),
-  'UTF-16 without a mark, large byte first': (text) => wide(text).swap16(),
+  'UTF-16 big-endian': (text) => wide(`\ufeff${text}`).swap16(),
+  'UTF-16 without a BOM': (text) => wide(text),
+  'UTF-16 big-endian without a BOM': (text) => wide(text).swap16(),
   'Windows-1252': western,
 };
 
 const lineEnds: Readonly<Record<string, (text: string) => string>> = {
   Windows: (text) => text.replaceAll('\n', '\r\n'),
   'old Mac': (text) => text.replaceAll('\n', '\r'),
-  'two systems': (text) => text.replace('\n', '\r\n'),
+  'mixed line endings': (text) => text.replace('\n', '\r\n'),
   'blank lines at the end': (text) => `${text}\n \n\n`,
   none: (text) => text.trimEnd(),
 };
@@ -48,7 +48,7 @@ const files = [
   'test/scenarios/found-by-chance.yaml',
 ];
 
-describe('a file is read alike, however it was saved', () => {
+describe('reads the same content for every supported encoding and line ending', () => {
   it.each(files)('%s', (name) => {
     const clean = readFileSync(join(root, name), 'utf8');
     const kind = name.includes('text.') ? 'prose' : 'names';
@@ -63,14 +63,14 @@ describe('a file is read alike, however it was saved', () => {
   });
 });
 
-describe('what cannot be read for sure is refused at its place', () => {
+describe('rejects an ambiguous encoding and reports the position', () => {
   it.each([
-    ['Cyrillic of Windows', bytes('a: 1\nb: ', [0xcf, 0xf0, 0xe8]), [2, 4, '0xCF']],
-    ['German of DOS', bytes('K', [0x94], 'nig'), [1, 2, '”n']],
-    ['German of DOS at the beginning of a word', bytes('b: ', [0x84], 'ndern'), [1, 4, '„n']],
-    ['German of an old Mac', bytes('Stra', [0xa7], 'e'), [1, 4, 'a§']],
-    ['a French letter, which may be a Czech one', bytes('tr', [0xe8], 's'), [1, 3, '0xE8']],
-    ['half a letter of UTF-16', Uint8Array.of(0xff, 0xfe, 0x61, 0, 0x62), [1, 1, 'UTF-16']],
+    ['Cyrillic in Windows-1251', bytes('a: 1\nb: ', [0xcf, 0xf0, 0xe8]), [2, 4, '0xCF']],
+    ['a DOS umlaut', bytes('K', [0x94], 'nig'), [1, 2, '”n']],
+    ['a DOS umlaut at the start of a word', bytes('b: ', [0x84], 'ndern'), [1, 4, '„n']],
+    ['German in Mac OS Roman', bytes('Stra', [0xa7], 'e'), [1, 4, 'a§']],
+    ['a byte that could be a French or Czech letter', bytes('tr', [0xe8], 's'), [1, 3, '0xE8']],
+    ['truncated UTF-16', Uint8Array.of(0xff, 0xfe, 0x61, 0, 0x62), [1, 1, 'UTF-16']],
   ])('%s', (_name, given, [line, column, found]) => {
     expect(decodeText(given)).toEqual({
       ok: false,
@@ -80,7 +80,7 @@ describe('what cannot be read for sure is refused at its place', () => {
 });
 
 describe('limits', () => {
-  it('knows the size before the file is read', () => {
+  it('checks the size without reading the file', () => {
     expect(sizeFault(yamlLimits.bytes, yamlLimits)).toBeNull();
     expect(sizeFault(50_000_000, yamlLimits)).toMatchObject({
       code: 'file.large',
@@ -89,7 +89,7 @@ describe('limits', () => {
     expect(sizeFault(63_000_000, jsonLimits.save)?.code).toBe('file.large');
   });
 
-  it('counts brackets, but not those in text', () => {
+  it('checks the nesting depth and ignores brackets in strings', () => {
     const nested = (depth: number) =>
       `{"a":"[[[\\"[[",\n"b":${'['.repeat(depth - 1)}${']'.repeat(depth - 1)}}`;
     expect(nestingFault(nested(4), 4)).toBeNull();

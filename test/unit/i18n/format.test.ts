@@ -25,7 +25,7 @@ describe('formatters', () => {
     expect(formatClock(86_400_000 + 1000)).toBe('00:00:01');
   });
 
-  it('shows spans in the units that matter', () => {
+  it('formats durations in their most significant units', () => {
     expect(formatDuration(350)).toBe('350 ms');
     expect(formatDuration(14_000)).toBe('14 s');
     expect(formatDuration(200_000)).toBe('3 min 20 s');
@@ -34,19 +34,19 @@ describe('formatters', () => {
     expect(formatDuration(-14_000)).toBe('−14 s');
   });
 
-  it('never rounds an availability up to full', () => {
+  it('never rounds availability up to 100%', () => {
     expect(formatPercent(0.999_96)).toBe('99.99%');
     expect(formatPercent(1)).toBe('100.00%');
     expect(formatPercent(0.9987)).toBe('99.87%');
   });
 
-  it.each(languages)('writes numbers of $id as Intl does', async ({ id, tag }) => {
+  it.each(languages)('formats numbers for $id in the same way as Intl', async ({ id, tag }) => {
     await setLanguage(id);
     for (const value of [0, 7, 999, 1000, 12_345, 1_234_567, 0.25, 1234.5, -42, -1234.75]) {
       for (const digits of [0, 1, 2, 3]) {
         const options = { minimumFractionDigits: digits, maximumFractionDigits: digits };
         const expected = new Intl.NumberFormat(tag, options).format(value);
-        // Halves at the last digit are the only place where the two differ.
+        // The two implementations differ only in how they round exact halves.
         if (Number.isInteger(value * 10 ** digits * 2) && !Number.isInteger(value * 10 ** digits)) continue;
         expect(formatNumber(value, digits)).toBe(expected);
       }
@@ -58,7 +58,7 @@ describe('formatters', () => {
     await setLanguage('en');
   });
 
-  it('follows the language', async () => {
+  it('uses the current language', async () => {
     await setLanguage('de');
     expect(formatNumber(1234.5, 1)).toBe('1.234,5');
     expect(formatPercent(0.5, 0)).toMatch(/^50\s%$/);
@@ -68,27 +68,27 @@ describe('formatters', () => {
 });
 
 describe('languages', () => {
-  it('takes the first language that we have', () => {
+  it('selects the first supported language', () => {
     expect(negotiateLanguage(['tlh-KX', 'de-AT', 'en'])).toBe('de');
     expect(negotiateLanguage(['tlh'])).toBe('en');
     expect(negotiateLanguage(['pseudo'])).toBe('en');
   });
 
-  it('uses the plural of the language, in the pseudo-locale too', async () => {
-    expect(t('app:shell.moreMessages', { count: 1 })).toBe('And 1 more message.');
-    expect(t('app:shell.moreMessages', { count: 4 })).toBe('And 4 more messages.');
+  it('applies plural rules, including in the pseudo-locale', async () => {
+    expect(t('app:shell.moreMessages', { count: 1 })).toBe('There is 1 more message.');
+    expect(t('app:shell.moreMessages', { count: 4 })).toBe('There are 4 more messages.');
     await setLanguage('pseudo');
     expect(t('app:shell.moreMessages', { count: 4 })).toMatch(/^\[.+ 4 .+\]$/);
     await setLanguage('en');
   });
 
-  it('lets the last of two changes win', async () => {
+  it('applies the last of two concurrent language changes', async () => {
     await Promise.all([setLanguage('de'), setLanguage('en')]);
     expect(currentLanguage().id).toBe('en');
     expect(t('ui:button.cancel')).toBe('Cancel');
   });
 
-  it('tells listeners of a change, until they stop', async () => {
+  it('notifies listeners until they unsubscribe', async () => {
     let heard = 0;
     const stop = onLanguageChange(() => {
       heard += 1;
@@ -101,7 +101,7 @@ describe('languages', () => {
     expect(heard).toBe(before);
   });
 
-  it('fetches the texts of the game on demand', async () => {
+  it('loads game translations on demand', async () => {
     await loadTexts('game', 'consoles');
     await setLanguage('de');
     await setLanguage('en');

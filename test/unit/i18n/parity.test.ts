@@ -5,7 +5,7 @@ import { textFiles, textFolders, textsOf } from '../../support/texts.ts';
 const spoken = languages.filter(({ isForTests }) => !isForTests);
 const files = textFiles('en');
 
-/** All texts of a file by their dotted key. */
+/** Flattens a translation file into a map from dotted keys to strings. */
 function flatten(tree: object, prefix = ''): Map<string, string> {
   const out = new Map<string, string>();
   for (const [key, value] of Object.entries(tree)) {
@@ -22,7 +22,9 @@ function placeholders(text: string): string {
     .join(' ');
 }
 
-/** The keys that a language must have with the English text of each; of a plural one key for each form that it knows. */
+/**
+ * Maps each required key to its English text. Plurals require one key for each plural form in the language.
+ */
 function wantedOf(english: ReadonlyMap<string, string>, tag: string): ReadonlyMap<string, string> {
   const forms = new Intl.PluralRules(tag).resolvedOptions().pluralCategories;
   const wanted = new Map<string, string>();
@@ -35,60 +37,59 @@ function wantedOf(english: ReadonlyMap<string, string>, tag: string): ReadonlyMa
   return wanted;
 }
 
-/** What is wrong with a file of texts beside the English one; a line for each fault. */
+/** Compares a translation file with the English file and returns one message per problem. */
 function faultsOf(own: object, english: object, tag: string): readonly string[] {
   const texts = flatten(own);
   const wanted = wantedOf(flatten(english), tag);
-  const faults = [...texts.keys()].filter((key) => !wanted.has(key)).map((key) => `nobody asks for ${key}`);
+  const faults = [...texts.keys()].filter((key) => !wanted.has(key)).map((key) => `unexpected key ${key}`);
   for (const [key, model] of wanted) {
     const text = texts.get(key);
     if (text === undefined) faults.push(`${key} is missing`);
     else if (text.trim() === '') faults.push(`${key} is empty`);
-    else if (placeholders(text) !== placeholders(model))
-      faults.push(`${key} has other placeholders than the English text`);
+    else if (placeholders(text) !== placeholders(model)) faults.push(`${key} has mismatched placeholders`);
   }
   return faults;
 }
 
 describe('languages', () => {
-  it('have a row in languages.ts and a folder in locales each', () => {
+  it('each have an entry in languages.ts and a folder in locales', () => {
     expect(textFolders).toEqual(spoken.map(({ id }) => id).sort());
   });
 
-  it.each(spoken)('$id is the beginning of its tag', ({ id, tag }) => {
+  it.each(spoken)('$id matches its primary language subtag', ({ id, tag }) => {
     expect(tag.split('-')[0]).toBe(id);
   });
 });
 
-describe.each(spoken)('texts of $id', ({ id, tag }: Language) => {
+describe.each(spoken)('translations for $id', ({ id, tag }: Language) => {
   it('are in the same files as the English ones', () => {
     expect(textFiles(id)).toEqual(files);
   });
 
-  it.each(files)(`${id}/%s has what the English file has`, (file) => {
+  it.each(files)(`${id}/%s has the same keys and placeholders as the English file`, (file) => {
     const name = file.replace(/\.json$/, '') as Namespace;
     const faults = faultsOf(textsOf(id, name), textsOf('en', name), tag);
     expect(faults.map((fault) => `${id}/${file}: ${fault}`)).toEqual([]);
   });
 });
 
-describe('the check of texts', () => {
+describe('translation check', () => {
   const english = {
     title: 'Title of {{name}}',
     rack: { units_one: '{{count}} unit', units_other: '{{count}} units' },
   };
 
-  it('names each key that is wrong', () => {
+  it('reports every invalid key', () => {
     const own = { titel: 'Titel', rack: { units_one: ' ', units_other: '{{number}} Einheiten' } };
     expect(faultsOf(own, english, 'de')).toEqual([
-      'nobody asks for titel',
+      'unexpected key titel',
       'title is missing',
       'rack.units_one is empty',
-      'rack.units_other has other placeholders than the English text',
+      'rack.units_other has mismatched placeholders',
     ]);
   });
 
-  it('wants the plural forms of the language, not those of English', () => {
+  it("requires the target language's plural forms", () => {
     const title = 'Tytuł {{name}}';
     const forms = { units_one: '{{count}} jednostka', units_few: '{{count}} jednostki' };
     expect(faultsOf({ title, rack: forms }, english, 'pl')).toEqual([
@@ -98,7 +99,7 @@ describe('the check of texts', () => {
     expect(faultsOf({ title, rack: { units_other: '{{count}}' } }, english, 'ja')).toEqual([]);
   });
 
-  it('reads texts at all', () => {
+  it('finds the translation files', () => {
     expect(files.length).toBeGreaterThanOrEqual(12);
     expect(flatten(textsOf('en', 'ui')).size).toBeGreaterThan(40);
   });

@@ -12,7 +12,7 @@ describe('pseudo-locale', () => {
   });
 
   it.each(['{{count}} users', 'a <b>bold</b> word', '$t(common:yes) and {{ name }}', 'x &amp; y'])(
-    'keeps what is not text: %s',
+    'preserves placeholders and markup in %s',
     (text) => {
       for (const kept of text.match(/\{\{[^}]*\}\}|<[^>]+>|\$t\([^)]*\)|&\w+;/g) ?? []) {
         expect(pseudoText(text)).toContain(kept);
@@ -20,7 +20,7 @@ describe('pseudo-locale', () => {
     },
   );
 
-  it('has the longest word and the length of the longest language', () => {
+  it('matches the longest word and the total length of the longest translation', () => {
     const german = 'Eigenschaften der Clustergruppe und ihrer Ressourcen';
     const out = pseudoText('Group properties', [german]);
     expect(out).toContain('Çļûšţéŕĝŕöûþþé'.slice(0, 8));
@@ -28,7 +28,7 @@ describe('pseudo-locale', () => {
     expect(pseudoTree({ a: 'Go' }, [{ a: 'Los geht es' }])).toEqual({ a: expect.stringMatching(/^.{13,}$/) });
   });
 
-  it('keeps empty texts empty and walks into trees', () => {
+  it('preserves empty strings and processes nested objects', () => {
     expect(pseudoText('')).toBe('');
     expect(pseudoTree({ a: { b: 'No' } })).toEqual({ a: { b: expect.stringMatching(/^\[Ñö.*\]$/) } });
   });

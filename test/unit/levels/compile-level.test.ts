@@ -4,7 +4,7 @@ import { levelErrorCodes } from '#levels';
 import en from '../../../src/i18n/locales/en/levels-schema.json' with { type: 'json' };
 import { compileWith, type FileKey, fileText, levelOne } from '../../levels/support.ts';
 
-/** What is wrong with level 01 after one replacement, as `line path code`. */
+/** Replaces text in level 01 and returns the resulting errors as `line path code`. */
 function errorsAfter(key: FileKey, from: string | RegExp, to: string): readonly string[] {
   const text = fileText(key);
   const changed = text.replace(from, to);
@@ -15,7 +15,7 @@ function errorsAfter(key: FileKey, from: string | RegExp, to: string): readonly 
 const lineOf = (key: FileKey, part: string) =>
   fileText(key).slice(0, fileText(key).indexOf(part)).split('\n').length;
 
-describe('a level that is sound', () => {
+describe('compiling a valid level', () => {
   const level = levelOne();
 
   it('keeps names, converts units and orders objectives', () => {
@@ -40,25 +40,25 @@ describe('a level that is sound', () => {
     expect(Object.keys(level.texts)).toEqual(expect.arrayContaining(['de', 'en']));
   });
 
-  it('puts the tools in the order of menus, however they are listed', () => {
+  it('sorts tools into menu order', () => {
     const text = fileText('level').replace(/(tools:\n)( {2}- [a-z-]+\n)( {2}- [a-z-]+\n)/, '$1$3$2');
     expect(text).not.toBe(fileText('level'));
     expect(compileWith('level', text).level?.tools).toEqual(level.tools);
   });
 
-  it('makes a disk dynamic that is said to be (L-31)', () => {
+  it('supports dynamic disks (L-31)', () => {
     const text = fileText('level').replace(/(number: 2, size: [^ }]+)/, '$1, dynamic: true');
     expect(compileWith('level', text).level?.setup.disks[1]).toMatchObject({ number: 2, dynamic: true });
   });
 
-  it('leaves a computer outside of the domain that is said to be (L-46)', () => {
+  it('supports computers that are not joined to the domain (L-46)', () => {
     const text = fileText('level').replace(/(name: NODE2, device: NODE2, )/, '$1domain: none, ');
     const changed = compileWith('level', text).level?.setup.computers;
     expect(changed?.map(({ outsideDomain = false }) => outsideDomain)).toEqual([false, true]);
     expect(level.setup.computers[1]).not.toHaveProperty('outsideDomain');
   });
 
-  it('puts on the shelf what is said, with what the catalogue knows of it', () => {
+  it('adds catalog data to the entries on the parts shelf', () => {
     const shelf = [
       'shelf:',
       '  units: 20',
@@ -80,7 +80,7 @@ describe('a level that is sound', () => {
     expect(level.setup).not.toHaveProperty('shelf');
   });
 
-  it('knows the domains of recipient policies where they are said (E-36)', () => {
+  it('supports optional SMTP domains for recipient policies (E-36)', () => {
     const text = fileText('level').replace(
       /( +)exchangePrepared:/,
       '$1smtpDomains: [corp.example]\n$1exchangePrepared:',
@@ -89,22 +89,22 @@ describe('a level that is sound', () => {
     expect(level.setup.directory).not.toHaveProperty('smtpDomains');
   });
 
-  it('takes ports from the model of the device', () => {
+  it('derives ports from the device model', () => {
     const node = level.setup.devices.find(({ name }) => name === 'NODE1');
     expect(node?.ports.map(({ name }) => name)).toEqual(['nic1', 'nic2', 'hba1', 'hba2', 'psu1', 'psu2']);
     expect(node?.switchedOn).toBe(false);
   });
 
-  it('has a hash that texts, steps and solution do not change', () => {
+  it('excludes text and objective steps from the hash', () => {
     const hashAfter = (key: FileKey, from: string, to: string) =>
       compileWith(key, fileText(key).replace(from, to)).level?.hash;
-    expect(hashAfter('text en', 'First cluster', 'Another title')).toBe(level.hash);
+    expect(hashAfter('text en', 'Build your first cluster', 'Another title')).toBe(level.hash);
     expect(hashAfter('level', 'volumesReady, disks: 2', 'volumesReady, disks: 1')).toBe(level.hash);
     expect(hashAfter('level', 'mailUsers: 500', 'mailUsers: 501')).not.toBe(level.hash);
   });
 });
 
-describe('a level that is wrong says where and what', () => {
+describe('error reporting for an invalid level', () => {
   const cases: readonly [string, FileKey, string | RegExp, string, string][] = [
     ['an unknown key', 'level', 'mailUsers', 'mailUser', 'mailUser key.unknownMeant'],
     ['a missing key', 'level', 'horizon: 24h\n', '', ' key.missing'],
@@ -131,7 +131,7 @@ describe('a level that is wrong says where and what', () => {
     ['a plug that does not fit', 'level', 'kind: lan, from', 'kind: fc, from', 'cables[2] port.doesNotFit'],
     ['two devices in one place', 'level', 'unit: 9', 'unit: 10', 'devices[2].unit device.place'],
     [
-      'a name given twice',
+      'a duplicate name',
       'level',
       'name: NODE2, model',
       'name: NODE1, model',
@@ -159,20 +159,20 @@ describe('a level that is wrong says where and what', () => {
       'objectives[3].need.kind value.notOneOfMeant',
     ],
     [
-      'a step that asks for nothing known',
+      'a step with an unknown predicate',
       'level',
       'kind: volumesReady, disks: 2',
       'kind: volumeReady, disks: 2',
       'objectives[0].steps[4].need.kind value.notOneOfMeant',
     ],
     [
-      'an objective that asks for what only steps may',
+      'an objective with a step-only predicate',
       'level',
       'need: { kind: evsOnline, count: 1 }\n    after',
       'need: { kind: volumesReady, disks: 2 }\n    after',
       'objectives[3].need.kind value.notOneOf',
     ],
-    ['a step twice', 'level', 'id: networks,', 'id: power,', 'objectives[0].steps[1].id name.duplicate'],
+    ['a duplicate step', 'level', 'id: networks,', 'id: power,', 'objectives[0].steps[1].id name.duplicate'],
     [
       'a step without a name',
       'text de',
@@ -188,14 +188,14 @@ describe('a level that is wrong says where and what', () => {
       'objectives[4].need.fault name.unknownMeant',
     ],
     [
-      'an objective after a later one',
+      'an objective that depends on a later one',
       'level',
       'after: [cluster]',
       'after: [mail]',
       'objectives[1].after[0] objective.cycle',
     ],
     [
-      'a node that is not there',
+      'an unknown owner node',
       'level',
       '{ kind: evsOnline, count: 1 }',
       '{ kind: groupOnline, group: EVS1, on: [NODE1, NODE3] }',
@@ -209,7 +209,7 @@ describe('a level that is wrong says where and what', () => {
       'faults[0].delay fault.window',
     ],
     [
-      'a fault that cannot hit its target',
+      'an unsupported fault target',
       'level',
       'kind: power\n',
       'kind: disk\n',
@@ -217,25 +217,21 @@ describe('a level that is wrong says where and what', () => {
     ],
     ...(
       [
-        ['disks with a server', 'devices: [{ model: ups-2u, disks: [1GB] }]', 'devices[0].model device.kind'],
+        ['disks in a UPS', 'devices: [{ model: ups-2u, disks: [1GB] }]', 'devices[0].model device.kind'],
+        ['a domain controller', 'devices: [{ model: server-1u }]', 'devices[0].model device.kind'],
         [
-          'a domain controller on the shelf',
-          'devices: [{ model: server-1u }]',
-          'devices[0].model device.kind',
-        ],
-        [
-          'a model twice',
+          'a duplicate model',
           'devices: [{ model: ups-2u }, { model: ups-2u }]',
           'devices[1].model name.duplicate',
         ],
-        ['a card twice', 'cards: [{ card: hba }, { card: hba }]', 'cards[1].card name.duplicate'],
+        ['a duplicate card', 'cards: [{ card: hba }, { card: hba }]', 'cards[1].card name.duplicate'],
         ['an unknown card', 'cards: [{ card: hbas }]', 'cards[0].card value.notOneOfMeant'],
-        ['racks lower than what stands in them', 'cards: []', 'units device.place'],
+        ['racks too short for their devices', 'cards: []', 'units device.place'],
       ] as const
     ).map(([name, part, wanted]): (typeof cases)[number] => {
       const units = name.startsWith('racks') ? 13 : 20;
       const text = `shelf: { units: ${units}, ${part} }\ncables:`;
-      return [`on the shelf ${name}`, 'level', 'cables:', text, `shelf.${wanted}`];
+      return [`parts shelf: ${name}`, 'level', 'cables:', text, `shelf.${wanted}`];
     }),
     ['an unknown command', 'solution', 'type: addNode', 'type: addNodes', 'steps[25].do.type value.command'],
     [
@@ -245,15 +241,21 @@ describe('a level that is wrong says where and what', () => {
       'leaveOut: [restored, second-feed]',
       'blunders[0].leaveOut[0] name.unknownMeant',
     ],
-    ['a text that is missing', 'text de', '  msdtc:', '  msdtcs:', 'objectives text.missing'],
-    ['too few hints', 'text en', /\n {6}- Watch the users[^\n]*/, '', 'objectives.survive.hints text.hints'],
+    ['missing text', 'text de', '  msdtc:', '  msdtcs:', 'objectives text.missing'],
+    [
+      'too few hints',
+      'text en',
+      /\n {6}- Watch the number of affected users[^\n]*/,
+      '',
+      'objectives.survive.hints text.hints',
+    ],
   ];
 
   it.each(cases)('%s', (_name, key, from, to, wanted) => {
     expect(errorsAfter(key, from, to).join('\n')).toContain(wanted);
   });
 
-  it('does not mind the letter case of machines and ports', () => {
+  it('ignores case in device and port names', () => {
     const text = fileText('level')
       .replace('device: NODE1', 'device: Node1')
       .replace('from: PDU-A/out1', 'from: pdu-a/OUT1')
@@ -265,23 +267,23 @@ describe('a level that is wrong says where and what', () => {
     expect(level?.hash).toBe(compileWith('level', fileText('level')).level?.hash);
   });
 
-  it('names the line', () => {
+  it('includes the line number', () => {
     const line = lineOf('level', 'mailUsers');
     expect(errorsAfter('level', 'mailUsers', 'mailUser')[0]).toBe(`${line} mailUser key.unknownMeant`);
     const port = lineOf('level', 'to: LAN-SW1/1 }');
     expect(errorsAfter('level', 'to: LAN-SW1/1 }', 'to: LAN-SW1/17 }')[0]).toMatch(new RegExp(`^${port} `));
   });
 
-  it('reports every error at once', () => {
+  it('reports all errors together', () => {
     const text = fileText('level').replace('mailUsers: 500', 'mailUsers: 0').replace('unit: 14', 'unit: 99');
     expect(compileWith('level', text).errors).toHaveLength(2);
   });
 
-  it('has an English text for each finding of a proof', () => {
+  it('has an English message for every validation finding', () => {
     for (const code of proofCodes) expect(en.proof[code], code).toEqual(expect.any(String));
   });
 
-  it('has an English text for each code', () => {
+  it('has an English message and remedy for every error code', () => {
     for (const code of levelErrorCodes) {
       let node: unknown = en.error;
       for (const step of code.split('.')) node = (node as Record<string, unknown>)[step];

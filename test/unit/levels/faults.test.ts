@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
 import { compileWith, fileText } from '../../levels/support.ts';
 
-/** A target of each kind as level 01 could have it. */
+/** A valid target of each kind for level 01. */
 const targets: Readonly<Record<FaultTarget['kind'], string>> = {
   node: '{ kind: node, node: NODE1 }',
   ownerOfEvs: '{ kind: ownerOfEvs }',
@@ -33,14 +33,14 @@ const hits = Object.entries(faultSpecs).flatMap(([kind, spec]) =>
   spec.hits.map((target) => [kind as FaultKind, target] as const),
 );
 
-describe('a level can plan', () => {
+describe('a level can schedule', () => {
   it.each(hits)('%s on %s', (kind, target) => {
     const { fault, errors } = compiled(kind, targets[target]);
     expect(errors).toEqual([]);
     expect(fault).toMatchObject({ faultKind: kind, target: { kind: target } });
   });
 
-  it('how long logs take to be replayed', () => {
+  it('a log replay with a specified duration', () => {
     expect(compiled('replay', targets.evs).fault?.target).toEqual({
       kind: 'evs',
       evs: 'EVS1',
@@ -49,12 +49,12 @@ describe('a level can plan', () => {
   });
 });
 
-describe('a level is told', () => {
-  it('what a kind of fault can hit', () => {
+describe('the level compiler rejects', () => {
+  it('a target that the fault kind does not support', () => {
     expect(compiled('replay', targets.node).errors).toEqual(['faults[0].target fault.target']);
   });
 
-  it('that a network is cut between sides', () => {
+  it('a network partition that does not specify its sides', () => {
     expect(compiled('cut', '{ kind: network, network: Private }').errors).toEqual([
       'faults[0].target key.missing',
     ]);

@@ -12,30 +12,30 @@ describe('units', () => {
     ['500ms', 500],
     ['1m500ms', 60_500],
     ['0s', 0],
-  ])('reads %s', (text, wanted) => {
+  ])('parses %s', (text, wanted) => {
     expect(durationPattern.test(text)).toBe(true);
     expect(durationMs(text)).toBe(wanted);
   });
 
-  it.each(['', '5', 'm', '1.5h', '-3s', '3s2m', '1 h'])('refuses %j', (text) => {
+  it.each(['', '5', 'm', '1.5h', '-3s', '3s2m', '1 h'])('rejects %j', (text) => {
     expect(durationPattern.test(text)).toBe(false);
   });
 
-  it('reads sizes and times of day', () => {
+  it('parses sizes and times of day', () => {
     expect([sizeMb('512MB'), sizeMb('2GB')]).toEqual([512, 2_048]);
     expect(timeOfDayMs('09:30')).toBe(34_200_000);
   });
 });
 
-describe('the JSON Schema', () => {
+describe('level JSON Schema', () => {
   const schema = levelJsonSchema() as { properties: Record<string, unknown> };
 
-  it('is the one in public', () => {
+  it('matches public/level.schema.json', () => {
     const written = readFileSync(new URL('../../../public/level.schema.json', import.meta.url), 'utf8');
     expect(JSON.parse(written)).toEqual(JSON.parse(JSON.stringify(schema)));
   });
 
-  it('knows the kinds that "did you mean" knows', () => {
+  it('lists the same kinds as the "did you mean" suggestions', () => {
     const text = JSON.stringify(schema);
     for (const kind of [...kindsOf.step, ...kindsOf.target, ...consoleIds])
       expect(text).toContain(`"${kind}"`);

@@ -18,6 +18,6 @@ it.each([
   ['timeOfDay', '25:00', null],
   ['span', '2,4s', '2.4s'],
   ['slug', 'Power Loss', null],
-])('as a %s, %j is probably %j', (format, found, meant) => {
+])('for the %s value %j, suggests %j', (format, found, meant) => {
   expect(meantValue(format, found)).toBe(meant);
 });

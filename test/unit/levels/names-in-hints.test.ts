@@ -5,10 +5,10 @@ import { levelCalled } from '../../levels/support.ts';
 
 const root = new URL('../../../', import.meta.url);
 
-/** Quotation marks in which a hint names what one presses or chooses. */
+/** Matches a quoted interface label in a hint. */
 const quoted = { en: /“([^”]+)”/g, de: /„([^“]+)“/g } as const;
 
-/** Texts of menus, buttons and pages, without what is filled in, mnemonics and dots. */
+/** Returns all interface strings without mnemonics or trailing ellipses. */
 function textsOnScreen(language: keyof typeof quoted): ReadonlySet<string> {
   const folder = new URL(`src/i18n/locales/${language}/`, root);
   const files = readdirSync(folder).filter((name) => /^(consoles-.*|app|room|ui|common)\.json$/.test(name));
@@ -27,10 +27,10 @@ function hintsOf(level: CompiledLevel, language: string): readonly string[] {
 
 const levels = readdirSync(new URL('levels/', root)).filter((name) => /^\d/.test(name));
 
-describe.each(['en', 'de'] as const)('names in the hints, %s', (language) => {
+describe.each(['en', 'de'] as const)('interface labels in hints (%s)', (language) => {
   const known = textsOnScreen(language);
 
-  it.each(levels)('%s quotes only what stands on the screen', (id) => {
+  it.each(levels)('%s quotes only labels that exist in the interface', (id) => {
     const names = hintsOf(levelCalled(id), language).flatMap((hint) =>
       [...hint.matchAll(quoted[language])].map((match) => match[1] ?? ''),
     );

@@ -6,23 +6,23 @@ import { formatDate } from '../../../src/consoles/shared/calendar.ts';
 import { compileWith, fileText, levelOne } from '../../levels/support.ts';
 import { textsOf } from '../../support/texts.ts';
 
-describe('the weekday on which a level starts', () => {
+describe('starting weekday', () => {
   const level = levelOne();
   const world = createWorld(level.setup, 1);
 
-  it('is the one that the briefing names, in every language', () => {
+  it('matches the briefing in every language', () => {
     for (const [language, { briefing }] of Object.entries(level.texts))
       expect(briefing[0]).toContain(textsOf(language, 'common').weekday[weekdayKey(world)]);
   });
 
-  it('is that of the clock and of the date in Event Viewer', () => {
+  it('matches the clock and the date in Event Viewer', () => {
     expect([weekdayKey(world), clockText(world)]).toEqual(['2', '09:00:00']);
     expect(formatDate(world.startsAtMs, 0, 'en-GB')).toBe('09/03/2005'); // a Wednesday
     expect([weekdayKey(world, hours(15)), clockText(world, hours(15))]).toEqual(['3', '00:00:00']);
     expect(formatDate(world.startsAtMs, hours(15), 'en-GB')).toBe('10/03/2005');
   });
 
-  it('has to be said, and to be one', () => {
+  it('is required and must be valid', () => {
     const text = fileText('level');
     const without = compileWith('level', text.replace('weekday: wednesday\n', ''));
     expect(without.errors).toMatchObject([{ code: 'key.missing', params: { key: 'weekday' } }]);

@@ -10,7 +10,7 @@ import type { Keeper } from '../../../src/app/store/keeper.ts';
 import { levelCalled } from '../../levels/support.ts';
 import { Platform } from '../../support/lms/platform.ts';
 
-/** How many sit down, with each version. */
+/** The number of simulated learners per SCORM version. */
 const LEARNERS = Number(process.env['LMS_LEARNERS'] ?? 3);
 const LEVELS = ['05-a-log-that-lies', '11-the-last-one-out', '15-in-a-ring'] as const;
 
@@ -20,12 +20,12 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** Somebody who plays a solution in a package, at a computer that keeps nothing. */
+/** A learner who plays a solution in a SCORM package on a computer without persistent storage. */
 class Learner {
   readonly platform: Platform;
   readonly levelId: string;
   session: Session;
-  /** The hash of the run as it has arrived. */
+  /** The hash of the run at the last successful commit to the LMS. */
   arrived = '';
   longest = 0;
   private readonly seed: number;
@@ -44,14 +44,14 @@ class Learner {
     };
   }
 
-  /** True once in so many times. */
+  /** Returns true with a probability of 1 in `times`. */
   chance(times: number): boolean {
     const { state, value } = drawBetween(this.state, this.seed, 'learner', 1, times);
     this.state = state;
     return value === 1;
   }
 
-  /** Opens the package; what was open before is gone without a word. */
+  /** Opens the package without closing the previous page, as if its tab had crashed. */
   async sitDown(): Promise<void> {
     const addEventListener = (name: string, listener: () => void) => this.listeners.set(name, listener);
     const parent = this.platform.page();
@@ -60,7 +60,7 @@ class Learner {
     this.keeper = await openLink({ version: this.platform.version, levels: [this.levelId], exam: null });
   }
 
-  /** What the game does after each command. */
+  /** Saves the run, as the game does after each command. */
   async keep(): Promise<void> {
     const { outcome } = this.session.frame().world.goal;
     const run = {
@@ -100,7 +100,7 @@ class Learner {
   }
 }
 
-/** The commands of a level's solution with their times. */
+/** Returns the timestamped commands of a level's reference solution. */
 function solutionOf(levelId: string, seed: number): readonly Envelope<Parameters<Session['submit']>[0]>[] {
   const level = levelCalled(levelId);
   const session = createSession({ level, seed });
@@ -132,7 +132,7 @@ async function learn(version: ScormVersion, seed: number): Promise<Learner> {
 }
 
 it.each(['1.2', '2004'] as const)(
-  'learners with killed tabs and lost lines go on with the same run and get their grade, SCORM %s',
+  'learners resume their runs and receive grades despite crashed tabs and lost connections (SCORM %s)',
   async (version) => {
     for (let seed = 1; seed <= LEARNERS; seed++) {
       const { platform, session, longest } = await learn(version, seed);
@@ -144,7 +144,7 @@ it.each(['1.2', '2004'] as const)(
   LEARNERS * 60_000,
 );
 
-it('a run that is too long for the platform is left out whole, which the trainee is told, and its grade arrives', async () => {
+it('omits a run that exceeds the LMS limit, warns the trainee and still reports the grade', async () => {
   const learner = new Learner('1.2', 1);
   await learner.sitDown();
   await learner.keep();

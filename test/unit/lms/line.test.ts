@@ -2,11 +2,11 @@ import { expect, it, vi } from 'vitest';
 import { LmsLine, packValue, readKept, unpackValue, writeKept } from '#lms';
 import { Platform } from '../../support/lms/platform.ts';
 
-/** What a platform may have kept for years. */
+/** Suspend data in the version 1 format, which an LMS can retain for years. */
 const OF_VERSION_1 =
   '1iwYuCMuzMjDUTcssKi7RhfV7daINdIi3Emqkn7-Lq6E-cF2bIcx0H0c_3eBwQ30jkB-UfA_vATWaFB61TVJ4NKNPKRYA';
 
-it('a text of the first version is read for good, and a damaged one does no harm', () => {
+it('decodes version 1 data and returns undefined for corrupt data', () => {
   const command = { type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/2' };
   const value = ['run:01-first-cluster', [0, command], 'Müller → ☎'];
   expect(unpackValue(OF_VERSION_1)).toEqual(value);
@@ -15,7 +15,7 @@ it('a text of the first version is read for good, and a damaged one does no harm
     expect(unpackValue(text)).toBeUndefined();
 });
 
-it('what has no room is left out whole, and smaller things behind it still find theirs', () => {
+it('skips a part that does not fit and still includes later, smaller parts', () => {
   const parts = ['a'.repeat(10), 'b'.repeat(50), 'c'.repeat(10)];
   const { text, left } = writeKept({ writer: 'me', parts }, 30);
   expect(left).toEqual([parts[1]]);
@@ -26,7 +26,7 @@ const host = () => ({ now: () => 0, later: vi.fn(() => () => {}), onNews: vi.fn(
 const open = (page: unknown, version: '1.2' | '2004' = '1.2') =>
   LmsLine.open(page as Window, version, host());
 
-it('the API is found in frames above and in the window that has opened the page', () => {
+it('finds the SCORM API in parent frames and in the opener window', () => {
   const top = new Platform('1.2').page();
   expect(open({ parent: { parent: top } })).not.toBeNull();
   expect(open({ parent: { opener: { parent: new Platform('1.2').page() } } })).not.toBeNull();
@@ -37,7 +37,7 @@ it('the API is found in frames above and in the window that has opened the page'
     {},
     {
       get: () => {
-        throw new Error('another address');
+        throw new Error('Cross-origin access denied');
       },
     },
   );
@@ -45,7 +45,7 @@ it('the API is found in frames above and in the window that has opened the page'
 });
 
 it.each(['1.2', '2004'] as const)(
-  'a page that is loaded anew goes on, but not after its goodbye, SCORM %s',
+  'reconnects after a reload, but not after the session is terminated (SCORM %s)',
   (version) => {
     const parent = new Platform(version).page();
     expect(open({ parent }, version)).not.toBeNull();

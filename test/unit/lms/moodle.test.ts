@@ -47,7 +47,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s outages', (version) => {
     ['isOffline', 946, PASSED],
     ['isOffline', 0, { score: '0', status: 'failed' }],
     ['isFailing', 946, PASSED],
-  ] as const)('after %s, delivers %i points and only then says so', async (outage, points, result) => {
+  ] as const)('after %s, delivers %i points before reporting success', async (outage, points, result) => {
     const store = await open();
     activity[outage] = true;
     await finishExam(store, points);
@@ -109,7 +109,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s attempts', (version) => {
     expect(activity.result).toEqual(NO_RESULT);
   });
 
-  it('keeps activities with the same package apart', async () => {
+  it('isolates activities that use the same package', async () => {
     const other = new MoodleActivity(version, 2);
     await computer.open(other, EXAM);
     const store = await open();

@@ -6,7 +6,7 @@ import { clusterObjects } from '../../../src/prompt/cluster/cluster-program.ts';
 import { cluster, english, type } from './support.ts';
 
 describe('queries', () => {
-  test('list the nodes in the columns of the product (C-2)', () => {
+  test('list nodes in the same columns as cluster.exe (C-2)', () => {
     expect(type(cluster(), 'cluster node').text).toBe(
       [
         'Listing status for all available nodes:',
@@ -19,13 +19,13 @@ describe('queries', () => {
     );
   });
 
-  test('show the quorum with its folder and a log of 4,096 KB (Q-8)', () => {
+  test('show the quorum path and a log size of 4,096 KB (Q-8)', () => {
     const shown = type(cluster(), 'cluster /quorum').text;
     expect(shown).toContain('Q:\\MSCS\\');
     expect(shown).toContain(String(4_096 * 1_024));
   });
 
-  test('list groups, one group and the groups of a node', () => {
+  test('list all groups, one group or the groups on a node', () => {
     expect(type(cluster(), 'cluster group').text).toContain('EVS1                 NODE1           Online');
     expect(type(cluster(), 'cluster group evs1').text).toContain("group 'EVS1'");
     const empty = type(cluster(), 'cluster group /node:NODE2').text;
@@ -61,7 +61,7 @@ describe('queries', () => {
     ['cluster /version', 'Cluster Name: MAILCLUS'],
     ['cluster /quorum', 'Q:\\MSCS\\'],
     ['cluster /listnetpri', 'P'],
-    ['cluster /changepass:a,b /test', 'Nothing was changed'],
+    ['cluster /changepass:a,b /test', 'No changes were made'],
     ['net start', 'Cluster Service'],
     ['net use', 'no entries'],
     ['net use \\\\NODE2\\c$', 'completed successfully'],
@@ -93,7 +93,7 @@ describe('queries', () => {
   });
 });
 
-describe('refusals have the codes of Windows (C-11 to C-13)', () => {
+describe('rejected commands return Windows error codes (C-11 to C-13)', () => {
   it.each([
     ['cluster group Nobody', 5013],
     ['cluster group Nobody /moveto:NODE2', 5013],
@@ -166,25 +166,25 @@ describe('refusals have the codes of Windows (C-11 to C-13)', () => {
   });
 
   it.each([
-    ['cluster wrong thing', "'thing' is no object"],
+    ['cluster wrong thing', "'thing' is not a valid object type"],
     ['cluster node NODE1 /wrong', "'/wrong' is unknown"],
     ['cluster node NODE1 /pau', "'/pau' is unknown"],
-    ['cluster node /pause', 'A name is missing'],
+    ['cluster node /pause', 'You must specify a name'],
     ['cluster node "" /pause', 'cannot be empty'],
-    ['cluster node NODE1 NODE2 /pause', 'one parameter too many'],
-    ['cluster node NODE1 /pause NODE2', 'one parameter too many'],
-    ['cluster node NODE1 /pause:x', 'takes no value'],
-    ['cluster node NODE1 /pause /pause', 'once only'],
-    ['cluster node NODE1 /pause /resume', 'do not go together'],
-    ['cluster node NODE1 /status /wait', 'means nothing'],
-    ['cluster group EVS1 /moveto:', 'needs a value'],
-    ['cluster group EVS1 /moveto:NODE2 /wait:soon', 'number of seconds'],
+    ['cluster node NODE1 NODE2 /pause', 'Unexpected parameter'],
+    ['cluster node NODE1 /pause NODE2', 'Unexpected parameter'],
+    ['cluster node NODE1 /pause:x', 'does not accept a value'],
+    ['cluster node NODE1 /pause /pause', 'only once'],
+    ['cluster node NODE1 /pause /resume', 'cannot be combined'],
+    ['cluster node NODE1 /status /wait', 'not valid for this operation'],
+    ['cluster group EVS1 /moveto:', 'must be followed by a colon and a value'],
+    ['cluster group EVS1 /moveto:NODE2 /wait:soon', 'value in seconds'],
     ['cluster res X /create /type:"IP Address"', "'/group' is missing"],
     ['cluster restype New /create', "'/dll' is missing"],
-    ['cluster /create /ipaddr:10.1.0.50', 'needs a name'],
+    ['cluster /create /ipaddr:10.1.0.50', 'Specify a name for the new cluster'],
     ['cluster /addnodes:NODE2', "'/pass' is missing"],
-    ['cluster /changepass:one', 'new and the old'],
-    ['cluster /cluster: node', 'needs a value'],
+    ['cluster /changepass:one', 'new password and the old password'],
+    ['cluster /cluster: node', 'must be followed by a colon and a value'],
   ])('%s: usage', (line, part) => {
     const typed = type(cluster(), line);
     expect(typed).toMatchObject({ exitCode: 87, commands: [] });
@@ -192,13 +192,13 @@ describe('refusals have the codes of Windows (C-11 to C-13)', () => {
     expect(typed.text).toMatch(/See "CLUSTER.* \/\?"/);
   });
 
-  test('a program that is not there', () => {
+  test('an unknown program returns 9009', () => {
     const typed = type(cluster(), 'klist tickets');
     expect(typed.exitCode).toBe(9009);
     expect(typed.text).toMatch(/'klist' is not recognized as an internal or external command/);
   });
 
-  test('a cluster whose local service is stopped is reached by its name only (C-12)', () => {
+  test('connecting requires the cluster name if the local Cluster service is stopped (C-12)', () => {
     const run = cluster();
     expect(type(run, 'cluster node NODE1 /stop /wait').exitCode).toBe(0);
     run.wait(120_000);
@@ -210,7 +210,7 @@ describe('refusals have the codes of Windows (C-11 to C-13)', () => {
   });
 });
 
-it('ping hears nothing where frames between two nodes are lost, and goes on by the other network (W-9)', () => {
+it('ping fails across a partitioned network but succeeds on the other network (W-9)', () => {
   const run = cluster();
   const target = { kind: 'network', network: 'Public', between: [['NODE1'], ['NODE2']] } as const;
   run.try({ type: 'injectFault', fault: 'cut', target });
@@ -218,7 +218,7 @@ it('ping hears nothing where frames between two nodes are lost, and goes on by t
   expect(type(run, 'ping 10.10.10.12').text).toContain('Received = 4');
 });
 
-it('ping hears the machine that has taken the address of a resource (F-21)', () => {
+it("ping gets a reply from a computer that has taken a resource's IP address (F-21)", () => {
   const run = cluster();
   run.do({ type: 'offlineGroup', group: 'EVS1' });
   run.wait(minutes(2));
@@ -241,7 +241,7 @@ describe('help', () => {
     expect(typed.text).toContain(`CLUSTER [[/CLUSTER:]cluster-name]`);
   });
 
-  it.each(Object.entries(clusterObjects))('of %s names every option', (object, spec) => {
+  it.each(Object.entries(clusterObjects))('for %s lists every option', (object, spec) => {
     const text = prompt.line.help[object as keyof typeof prompt.line.help];
     const missing = Object.values(spec.options)
       .map(({ spelling }) => `/${spelling.replace(/\[.*/, '').toUpperCase()}`)
@@ -264,8 +264,8 @@ describe('help', () => {
   });
 });
 
-describe('texts', () => {
-  test('each key has a text, each code a meaning', () => {
+describe('messages', () => {
+  test('exist for every key and error code', () => {
     for (const key of promptKeys) {
       const params = new Proxy({}, { get: () => 'x' });
       expect(english([{ kind: 'text', key, params }])).not.toBe('');
@@ -276,8 +276,8 @@ describe('texts', () => {
   });
 });
 
-describe('the WINS servers of a connection', () => {
-  test('stand in ipconfig /all in their order, and only there', () => {
+describe('WINS servers', () => {
+  test('are listed in order, and only by ipconfig /all', () => {
     const run = cluster();
     const [nic] = Object.values(run.world.entities.nic).filter(({ name }) => name === 'Public');
     if (nic === undefined) throw new Error('There is no public connection.');
@@ -297,8 +297,8 @@ describe('the WINS servers of a connection', () => {
   });
 });
 
-describe('the binding order', () => {
-  test('is that in which ipconfig names the connections, and says what address the own name has (W-37)', () => {
+describe('binding order', () => {
+  test('determines the ipconfig order and the address that the local name resolves to (W-37)', () => {
     const run = cluster();
     const ownAddress = () => /Reply from (\S+?):/.exec(type(run, 'ping NODE1').text)?.[1];
     const first = () => /adapter (\w+)/.exec(type(run, 'ipconfig').text)?.[1];
@@ -308,8 +308,8 @@ describe('the binding order', () => {
   });
 });
 
-describe('the shell', () => {
-  test('clears, ends and changes drive and folder', () => {
+describe('shell', () => {
+  test('supports cls, exit and changing the drive or folder', () => {
     const { world } = cluster();
     const at = homeOf('NODE1');
     expect(runLine(world, at, 'CLS').effect).toBe('clear');
@@ -325,7 +325,7 @@ describe('the shell', () => {
     expect(type(cluster(), '')).toMatchObject({ text: '', exitCode: 0 });
   });
 
-  test('a line is carried out whole or not at all', () => {
+  test('executes a line completely or not at all', () => {
     const run = cluster();
     const typed = type(run, 'cluster /addnodes:NODE1,NODE9 /pass:x');
     expect(typed.commands).toHaveLength(1);
@@ -333,8 +333,8 @@ describe('the shell', () => {
   });
 });
 
-describe('waits', () => {
-  test('/moveto waits up to 20 s by itself (C-8), /wait:1 one second, /wait until it is done', () => {
+describe('waiting for commands', () => {
+  test('/moveto waits up to 20 s by default (C-8), 1 s with /wait:1 and indefinitely with /wait', () => {
     const { world } = cluster();
     const waitOf = (line: string) => runLine(world, homeOf('NODE1'), line).waitFor?.timeoutMs;
     expect(waitOf('cluster group EVS1 /moveto:NODE2')).toBe(20_000);
@@ -343,7 +343,7 @@ describe('waits', () => {
     expect(waitOf('cluster group EVS1 /offline')).toBeUndefined();
   });
 
-  test('a wait that runs out says so with 997, one that is kept shows the end', () => {
+  test('returns 997 on timeout and otherwise shows the final state', () => {
     const short = type(cluster(), 'cluster group EVS1 /moveto:NODE2 /wait:1');
     expect(short.exitCode).toBe(997);
     const long = type(cluster(), 'cluster group EVS1 /moveto:NODE2 /wait');

@@ -2,7 +2,7 @@ import { describe, expect, it, test } from 'vitest';
 import { completeLine } from '#prompt';
 import { cluster, type } from './support.ts';
 
-describe('Tab', () => {
+describe('Tab completion', () => {
   it.each([
     ['clus', ['cluster']],
     ['cluster no', ['node']],
@@ -23,13 +23,13 @@ describe('Tab', () => {
     expect(completeLine(cluster().world, line).choices.toSorted()).toEqual(choices.toSorted());
   });
 
-  test('keeps what stands before the word, and offers every option after a space', () => {
+  test('preserves the preceding text and offers every option after a space', () => {
     const { before, choices } = completeLine(cluster().world, 'cluster node NODE2 ');
     expect(before).toBe('cluster node NODE2 ');
     expect(choices).toContain('/pause');
   });
 
-  test('knows keys of the registry in which somebody has set a value, and those of checkpoints (R-59)', () => {
+  test('completes modified registry keys and checkpoint keys (R-59)', () => {
     const run = cluster();
     type(run, 'reg add "HKLM\\Software\\My app" /v Port /d 1');
     type(run, 'cluster res "IP (EVS1)" /addcheck:Software');

@@ -17,7 +17,7 @@ function withFat32(): Run {
 }
 
 describe('convert', () => {
-  it('makes NTFS of FAT32 by the command that is behind it (L-32)', () => {
+  it('converts FAT32 to NTFS by submitting convertFileSystem (L-32)', () => {
     const run = withFat32();
     const typed = type(run, 'convert s: /FS:NTFS /v');
     expect(typed.commands).toEqual([{ type: 'convertFileSystem', node: 'NODE1', disk: 2 }]);
@@ -28,7 +28,7 @@ describe('convert', () => {
     expect(type(run, 'convert s: /fs:ntfs').text).toContain('Drive S: is already NTFS.');
   });
 
-  it('does not convert a volume that the cluster has', () => {
+  it('does not convert a clustered volume', () => {
     const run = cluster();
     const typed = type(run, 'convert s: /fs:ntfs');
     expect(typed).toMatchObject({ commands: [], exitCode: 1 });
@@ -40,14 +40,14 @@ describe('convert', () => {
       disk: { ...run.world.entities.disk, 'disk:2': { ...disk, volume } },
     };
     run.world = { ...run.world, entities };
-    expect(type(run, 'convert s: /fs:ntfs').text).toContain('Cannot lock the drive');
+    expect(type(run, 'convert s: /fs:ntfs').text).toContain('The drive cannot be locked');
   });
 
   it.each([
     ['convert', 'The syntax of this command is:'],
     ['convert s:', 'The syntax of this command is:'],
     ['convert /?', 'The syntax of this command is:'],
-    ['convert s: /fs:fat32', 'to NTFS only'],
+    ['convert s: /fs:fat32', 'only to NTFS'],
     ['convert c: /fs:ntfs', 'Drive C: is already NTFS.'],
     ['convert x: /fs:ntfs', 'Cannot open volume'],
     ['convert s: ntfs', 'Invalid parameter - ntfs'],

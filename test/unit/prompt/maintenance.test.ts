@@ -6,15 +6,18 @@ import { cluster, type } from './support.ts';
 const disk = 'Disk S:';
 const mode = (world: World) => resourceNamed(world, disk)?.maintenance;
 
-describe('the maintenance mode of a disk at the prompt (C-4)', () => {
-  test('is switched on and off, and shown', () => {
+describe('disk maintenance mode in cluster.exe (C-4)', () => {
+  test('can be enabled, disabled and queried', () => {
     const run = cluster();
     const shown = () => type(run, `cluster res "${disk}" /maint`).text;
-    expect([mode(run.world), shown()]).toEqual([undefined, `Maintenance mode of resource '${disk}' is off.`]);
+    expect([mode(run.world), shown()]).toEqual([
+      undefined,
+      `Maintenance mode is off for resource '${disk}'.`,
+    ]);
     const on = type(run, 'cluster res "disk s:" /maintenancemode:ON');
     expect(on.commands).toEqual([{ type: 'setResourceProperties', resource: disk, maintenance: true }]);
     expect([on.exitCode, mode(run.world)]).toEqual([0, true]);
-    expect(shown()).toBe(`Maintenance mode of resource '${disk}' is on.`);
+    expect(shown()).toBe(`Maintenance mode is on for resource '${disk}'.`);
     expect(type(run, `cluster res "${disk}" /maint:off`).exitCode).toBe(0);
     expect(mode(run.world)).toBe(false);
   });

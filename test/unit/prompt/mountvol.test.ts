@@ -24,7 +24,7 @@ function withVolumes(): Run {
 }
 
 describe('mountvol (L-14)', () => {
-  it('lists the volumes with their places', () => {
+  it('lists volumes and their mount points', () => {
     const { text } = type(withVolumes(), 'mountvol');
     expect(text).toContain(
       `    ${name(0)}\n        C:\\\n\n    ${name(1)}\n        Q:\\\n\n    ${name(2)}\n        S:\\`,
@@ -32,11 +32,11 @@ describe('mountvol (L-14)', () => {
     expect(type(withVolumes(), 'mountvol s: /L').text).toBe(`    ${name(2)}`);
   });
 
-  it('takes letter and folder away and gives them, by the commands of Disk Management', () => {
+  it('adds and removes drive letters and mount points with the same commands as Disk Management', () => {
     const run = withVolumes();
     const removed = type(run, 'mountvol S: /D');
     expect(removed.commands).toEqual([{ type: 'removeDriveLetter', node: 'NODE1', disk: 2 }]);
-    expect(removed.text).toContain('will no longer find their files');
+    expect(removed.text).toContain('will no longer be able to find their files');
     expect(type(run, 'mountvol').text).toContain(`${name(2)}\n        *** NO MOUNT POINTS ***`);
     expect(type(run, 'mountvol s: /d')).toMatchObject({ exitCode: 1, commands: [] });
     expect(type(run, `mountvol Q:\\Data ${name(2)}`).commands).toEqual([
@@ -55,18 +55,18 @@ describe('mountvol (L-14)', () => {
   it.each([
     ['mountvol /?', 'MOUNTVOL [drive:]path volume'],
     ['mountvol s:', 'MOUNTVOL [drive:]path volume'],
-    ['mountvol c: /d', 'keeps its place'],
+    ['mountvol c: /d', 'cannot change the mount point of the system volume'],
     ['mountvol x: /l', 'cannot find the volume'],
-    [`mountvol t: ${name(2)}`, 'has a drive letter already'],
+    [`mountvol t: ${name(2)}`, 'already has a drive letter'],
     [`mountvol t: ${name(7)}`, 'cannot find the volume'],
-    [`mountvol t: ${name(0)}`, 'keeps its place'],
+    [`mountvol t: ${name(0)}`, 'cannot change the mount point of the system volume'],
   ])('%s: %s', (line, part) => {
     const typed = type(withVolumes(), line);
     expect(typed.text).toContain(part);
     expect(typed.commands).toEqual([]);
   });
 
-  it('does not know a volume whose disk another node holds', () => {
+  it('omits a volume whose disk is owned by another node', () => {
     const run = cluster();
     expect(type(run, 'mountvol').text).toContain('S:\\');
     expect(type(run, 'mountvol', { node: 'NODE2', cwd: 'C:\\', errorLevel: 0 }).text).not.toContain('S:\\');

@@ -46,12 +46,12 @@ const scraps = [
   '{{name}}',
 ];
 
-/** What a line may change; not the record of what was refused. */
+/** Hashes the state that a command can change, excluding the record of rejected commands. */
 function stateOf({ entities, charts, cluster: built, queue, directory, ledger, rng }: World): string {
   return hashOf({ entities, charts, built, queue, directory, ledger, rng });
 }
 
-/** Lines that were spoiled in one to three places, the same on every run. */
+/** Generates a deterministic sequence of command lines with one to three mutations each. */
 function* mutated(count: number): Generator<string> {
   let state: number | undefined;
   const pick = (high: number): number => {
@@ -79,8 +79,8 @@ function* mutated(count: number): Generator<string> {
   }
 }
 
-describe('500 spoiled lines', () => {
-  test('never break anything: each is valid or answered with an error that changes nothing', () => {
+describe('500 mutated command lines', () => {
+  test('either succeed or report an error without changing the state', () => {
     const counts = { failed: 0, changed: 0, shown: 0 };
     for (const line of mutated(500)) {
       const run = cluster();

@@ -6,12 +6,12 @@ import { levelCalled } from '../../levels/support.ts';
 import { Run } from '../../support/run.ts';
 import { type } from './support.ts';
 
-/** Level 20 with WEB1 as the one host. */
+/** Returns level 20 with WEB1 as the only NLB host. */
 function oneHost(): Run {
   const level = levelCalled('20-glass-doors');
   const run = new Run(level.setup, 3);
   const address = level.past?.steps.at(-1)?.command;
-  if (address === undefined) throw new Error('the past gives WEB1 no address');
+  if (address === undefined) throw new Error('The setup steps do not assign an address to WEB1.');
   run.wait(minutes(10));
   run.do(address);
   run.do({
@@ -32,17 +32,17 @@ function oneHost(): Run {
 
 const web = homeOf('WEB1');
 
-test('nlb query and display tell of the hosts and the rules (B-22, B-27)', () => {
+test('nlb query and display list the hosts and port rules (B-22, B-27)', () => {
   const run = oneHost();
   expect(type(run, 'nlb query', web).text).toMatch(
     /mail\.corp\.example \(10\.1\.0\.50\)[\s\S]*1 WEB1 +converged/,
   );
   expect(type(run, 'wlbs display', web).text).toContain('0-65535  both  multiple  single');
-  expect(type(run, 'nlb query').text).toContain('not bound on this computer');
+  expect(type(run, 'nlb query').text).toContain('not enabled on this computer');
   expect(type(run, 'nlb dance', web).exitCode).toBe(87);
 });
 
-test('nlb drainstop, suspend and resume are the commands of the menu (B-24, B-25)', () => {
+test('nlb drainstop, suspend and resume submit the same commands as the menu (B-24, B-25)', () => {
   const run = oneHost();
   expect(type(run, 'NLB.EXE drainstop', web).commands).toEqual([
     { type: 'controlNlbHost', node: 'WEB1', action: 'drainstop' },
@@ -52,7 +52,7 @@ test('nlb drainstop, suspend and resume are the commands of the menu (B-24, B-25
   expect(type(run, 'nlb resume', web).text).toContain('NLB START');
 });
 
-test('nlb knows the ports of its rules and closes them (B-26, B-27)', () => {
+test('nlb queries, disables, enables and drains port rules (B-26, B-27)', () => {
   const run = oneHost();
   expect(type(run, 'nlb queryport 443', web).text).toContain('0 to 65535: enabled');
   expect(type(run, 'nlb disable 443', web).commands).toEqual([
@@ -66,7 +66,7 @@ test('nlb knows the ports of its rules and closes them (B-26, B-27)', () => {
   expect(type(run, 'nlb reload', web).exitCode).toBe(0);
 });
 
-test('nlb ip2mac tells the hardware addresses of each mode (B-18)', () => {
+test('nlb ip2mac prints the MAC address for each operation mode (B-18)', () => {
   const { text } = type(oneHost(), 'nlb ip2mac 10.1.0.50', web);
   for (const address of ['02-bf-0a-01-00-32', '03-bf-0a-01-00-32', '01-00-5e-7f-00-32'])
     expect(text).toContain(address);

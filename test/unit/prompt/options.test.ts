@@ -9,7 +9,7 @@ type ObjectName = keyof typeof clusterObjects;
 const sampleOf = ({ value }: OptionSpec): string =>
   value === 'required' ? ':X' : value === 'seconds' ? ':5' : '';
 
-/** Every option with its object, its full spelling and the shortest. */
+/** Every option with its object, full name and shortest abbreviation. */
 const spelled = (Object.keys(clusterObjects) as ObjectName[]).flatMap((object) =>
   Object.values(clusterObjects[object].options).map((spec) => {
     const full = spec.spelling.replace(/[[\]]/g, '');
@@ -18,32 +18,35 @@ const spelled = (Object.keys(clusterObjects) as ObjectName[]).flatMap((object) =
   }),
 );
 
-describe('every option of every object', () => {
-  it.each(spelled)('%s /%s is known, and as /%s', (object, full, least, spec) => {
+describe('cluster.exe options', () => {
+  it.each(spelled)('%s /%s is recognized and can be abbreviated to /%s', (object, full, least, spec) => {
     for (const word of [full, least, full.toUpperCase(), least.toUpperCase()]) {
       const { text } = type(cluster(), `${objectWords[object]} /${word}${sampleOf(spec)}`);
       expect(text).not.toContain('is unknown');
-      expect(text).not.toContain('needs a value');
+      expect(text).not.toContain('must be followed by a colon and a value');
     }
   });
 
   it.each(spelled.filter(([, , , { value }]) => value === 'required'))(
-    '%s /%s wants a value',
+    '%s /%s requires a value',
     (object, full) => {
       const typed = type(cluster(), `${objectWords[object]} /${full}`);
       expect(typed).toMatchObject({ exitCode: 87, commands: [] });
-      expect(typed.text).toContain('needs a value');
+      expect(typed.text).toContain('must be followed by a colon and a value');
     },
   );
 
-  it.each(spelled.filter(([, , , { value }]) => value === 'none'))('%s /%s wants none', (object, full) => {
-    const typed = type(cluster(), `${objectWords[object]} /${full}:X`);
-    expect(typed).toMatchObject({ exitCode: 87, commands: [] });
-    expect(typed.text).toContain('takes no value');
-  });
+  it.each(spelled.filter(([, , , { value }]) => value === 'none'))(
+    '%s /%s rejects a value',
+    (object, full) => {
+      const typed = type(cluster(), `${objectWords[object]} /${full}:X`);
+      expect(typed).toMatchObject({ exitCode: 87, commands: [] });
+      expect(typed.text).toContain('does not accept a value');
+    },
+  );
 });
 
-describe('what nothing else tries', () => {
+describe('options not covered by other tests', () => {
   it.each([
     ['cluster node NODE1 /priv', 0],
     ['cluster node NODE1 /prop Description=x', 5089],
@@ -71,7 +74,7 @@ describe('what nothing else tries', () => {
     expect(type(cluster(), line).exitCode).toBe(code);
   });
 
-  test('/node and /min of /create, and options that only say how much is told', () => {
+  test('/create accepts /node and /min and ignores verbosity options', () => {
     const line =
       'cluster /cluster:NEW /create /ipaddr:10.1.0.50 /user:a@corp.example /pass:b /node:node2 /verb /min';
     expect(commandsOf(cluster().world, line)).toMatchObject([
@@ -82,7 +85,7 @@ describe('what nothing else tries', () => {
     ]);
   });
 
-  test('the changes of the prompt alone are carried out', () => {
+  test('applies settings that are available only on the command line', () => {
     const run = cluster();
     expect(type(run, 'cluster /setnetpri:Public,Private').text).toMatch(/Public\nPrivate/);
     expect(type(run, 'cluster /quorum /maxlogsize:8192').text).toContain(String(8_192 * 1024));

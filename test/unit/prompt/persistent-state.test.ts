@@ -8,7 +8,7 @@ const ofResource = (world: World) => resourceNamed(world, smtp)?.wantOnline;
 const listed = /PersistentState +(\d)/;
 
 describe('PersistentState at the prompt (G-11, R-45)', () => {
-  test('a resource has it true, false or unset', () => {
+  test('can be true, false or unset for a resource', () => {
     const run = cluster();
     const shown = () => listed.exec(type(run, `cluster res "${smtp}" /prop PersistentState`).text)?.[1];
     expect([ofResource(run.world), shown()]).toEqual([true, '1']);
@@ -20,7 +20,7 @@ describe('PersistentState at the prompt (G-11, R-45)', () => {
     expect([ofResource(run.world), shown()]).toEqual([null, '1']);
   });
 
-  test('a group without a value shows what its resources have', () => {
+  test("is derived from a group's resources if it is unset for the group", () => {
     const run = cluster();
     const shown = () => listed.exec(type(run, 'cluster group EVS1 /prop').text)?.[1];
     expect(groupNamed(run.world, 'EVS1')?.persistentState).toBeUndefined();
@@ -34,7 +34,7 @@ describe('PersistentState at the prompt (G-11, R-45)', () => {
     expect(shown()).toBe('0');
   });
 
-  test('an order overwrites a value that was written', () => {
+  test('is overwritten by /online and /offline', () => {
     const run = cluster();
     type(run, 'cluster group EVS1 /prop PersistentState=1');
     type(run, 'cluster group EVS1 /offline');
@@ -44,7 +44,7 @@ describe('PersistentState at the prompt (G-11, R-45)', () => {
     expect(groupNamed(run.world, 'EVS1')?.persistentState).toBe(true);
   });
 
-  test('it stands in one line with other properties, and not in a line that creates', () => {
+  test('can be set with other properties, but not with /create', () => {
     const run = cluster();
     expect(type(run, 'cluster group EVS1 /prop PersistentState=0 FailoverThreshold=4').commands).toEqual([
       { type: 'setGroupProperties', group: 'EVS1', persistentState: false, failoverThreshold: 4 },

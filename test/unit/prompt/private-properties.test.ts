@@ -3,7 +3,7 @@ import type { Command } from '#domain';
 import { parseCommand } from '#domain';
 import { cluster, commandsOf } from './support.ts';
 
-/** A type, its private properties on the line, and the parameters that the page of its wizard sends (C-4). */
+/** Each row has a resource type, its /priv arguments and the equivalent wizard parameters (C-4). */
 const cases = [
   [
     'Generic Application',

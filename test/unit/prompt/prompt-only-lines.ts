@@ -1,13 +1,13 @@
-/** The address of the virtual server in the cluster of these tests. */
+/** The name of the virtual server's IP Address resource in the test cluster. */
 export const ip = 'IP (EVS1)';
 
-/** Lines, and what each of them has to become. */
+/** Pairs of a command line and the engine command that it must produce. */
 export type Lines = readonly (readonly [
   line: string,
   command: { readonly type: string } & Record<string, unknown>,
 ])[];
 
-/** What has no menu, only the prompt, or belongs to a quorum in trouble. */
+/** Operations that have no menu equivalent or that are used for quorum recovery. */
 export const promptOnly: Lines = [
   ['cluster node NODE2 /force', { type: 'cleanUpNode', node: 'NODE2' }],
   ['cluster /rename:MAIL2', { type: 'renameCluster', name: 'MAIL2' }],

@@ -5,9 +5,11 @@ import { cluster, type } from './support.ts';
 const add = 'reg add HKLM\\Software\\Vendor\\App';
 
 describe('reg', () => {
-  test('shows a key with its values and the keys right below it', () => {
+  test('shows a key with its values and immediate subkeys', () => {
     const run = cluster();
-    expect(type(run, `${add} /v Port /t REG_DWORD /d 8080`).text).toBe('The value is set.');
+    expect(type(run, `${add} /v Port /t REG_DWORD /d 8080`).text).toBe(
+      'The operation completed successfully.',
+    );
     type(run, `${add} /ve /d "My application"`);
     type(run, `${add}\\Paths /v Log /t REG_EXPAND_SZ /d D:\\Log`);
     expect(type(run, 'reg query hklm\\software\\vendor\\app').text).toBe(
@@ -34,7 +36,7 @@ describe('reg', () => {
     expect(type(run, 'reg query HKLM\\Software\\Vendor\\App', homeOf('NODE2')).exitCode).toBe(0);
   });
 
-  test('a value is replaced only with /f, whatever the case of its name', () => {
+  test('overwrites a value only with /f and matches its name case-insensitively', () => {
     const run = cluster();
     type(run, `${add} /v Port /d 1`);
     expect(type(run, `${add} /v PORT /d 2`)).toMatchObject({ exitCode: 1, commands: [] });
@@ -46,23 +48,23 @@ describe('reg', () => {
     ['reg', 1, 'REG QUERY'],
     ['reg /?', 0, 'REG ADD'],
     ['reg add /?', 0, 'REG ADD'],
-    ['reg delete HKLM\\Software', 1, 'delete is not understood'],
-    ['reg query', 1, 'are needed'],
-    ['reg query HKCU\\Software', 1, 'not below HKLM'],
+    ['reg delete HKLM\\Software', 1, 'Invalid argument: delete'],
+    ['reg query', 1, 'Specify a key'],
+    ['reg query HKCU\\Software', 1, 'Only keys under HKLM'],
     ['reg query HKLM\\Software\\Nobody', 1, 'does not exist'],
-    ['reg query HKLM\\Software /v Nothing', 1, 'has no value'],
-    ['reg query HKLM\\Software /f', 1, '/f is not understood'],
-    ['reg query HKLM\\Software /v', 1, '/v is not understood'],
-    [add, 1, 'are needed'],
-    [`${add} /v Port /t REG_LINK`, 1, 'no type'],
-    [`${add} /v Port /s`, 1, '/s is not understood'],
-    [`${add} /v Port word`, 1, 'word is not understood'],
-    [`${add} /v Port /t REG_DWORD /d high`, 87, 'no number'],
-    [`${add} /v Port /t REG_DWORD /d 4294967296`, 87, 'no number'],
-    ['reg add HKLM\\Software /v Port', 0, 'is set'],
-    ['reg add HKLM\\Elsewhere\\App /v Port', 161, 'is no key'],
-    ['reg add HKLM\\Software\\\\App /v Port', 161, 'is no key'],
-    ['reg add HKLM /v Port', 161, 'is no key'],
+    ['reg query HKLM\\Software /v Nothing', 1, 'The value Nothing was not found'],
+    ['reg query HKLM\\Software /f', 1, 'Invalid argument: /f'],
+    ['reg query HKLM\\Software /v', 1, 'Invalid argument: /v'],
+    [add, 1, 'Specify a key'],
+    [`${add} /v Port /t REG_LINK`, 1, 'not a supported value type'],
+    [`${add} /v Port /s`, 1, 'Invalid argument: /s'],
+    [`${add} /v Port word`, 1, 'Invalid argument: word'],
+    [`${add} /v Port /t REG_DWORD /d high`, 87, 'not a valid number'],
+    [`${add} /v Port /t REG_DWORD /d 4294967296`, 87, 'not a valid number'],
+    ['reg add HKLM\\Software /v Port', 0, 'completed successfully'],
+    ['reg add HKLM\\Elsewhere\\App /v Port', 161, 'is not a valid subkey'],
+    ['reg add HKLM\\Software\\\\App /v Port', 161, 'is not a valid subkey'],
+    ['reg add HKLM /v Port', 161, 'is not a valid subkey'],
   ])('%s → %i', (line, code, part) => {
     const typed = type(cluster(), line);
     expect(typed.exitCode).toBe(code);
@@ -92,7 +94,7 @@ describe('cluster resource: checkpoints (C-4, R-59)', () => {
     expect(type(run, 'cluster res "IP (EVS1)" /check').text).toBe([one, ...rows.slice(0, -1)].join('\n'));
   });
 
-  test('of several keys none is added when one is refused', () => {
+  test('are not added if any key in the list is rejected', () => {
     const run = cluster();
     expect(type(run, 'cluster res "IP (EVS1)" /addcheck:System,Nobody').exitCode).toBe(2);
     expect(type(run, 'cluster res "IP (EVS1)" /check').text).not.toContain('SYSTEM');

@@ -3,7 +3,7 @@ import { resourceTypeNamed } from '#domain';
 import { listedResourceTypes } from '../../../src/consoles/cluster-administrator/model/resource-types.ts';
 import { cluster, type } from './support.ts';
 
-test('what is set of a type is listed and kept (R-31, R-32)', () => {
+test('stores and lists resource type properties (R-31, R-32)', () => {
   const run = cluster();
   const line = 'cluster restype "IP Address" /prop';
   expect(type(run, line).text).toMatch(/D +IP Address +LooksAlivePollInterval +5000 /);
@@ -17,7 +17,7 @@ test('what is set of a type is listed and kept (R-31, R-32)', () => {
   expect(resourceTypeNamed(run.world, 'File Share')).toMatchObject({ looksAliveMs: 5_000 });
 });
 
-test('a type that a person named is listed everywhere and can be deleted (C-5)', () => {
+test('creates, lists and deletes a custom resource type (C-5)', () => {
   const run = cluster();
   const names = () => listedResourceTypes(run.world).map(({ name }) => name);
   const before = names();

@@ -4,7 +4,7 @@ import { commandSpecs, parseCommand } from '#domain';
 import { ip, type Lines, promptOnly } from './prompt-only-lines.ts';
 import { cluster, commandsOf } from './support.ts';
 
-/** Lines and the commands that the menus send for the same thing. */
+/** Command lines paired with the commands that the equivalent menu actions send. */
 const lines: Lines = [
   // nodes (C-2)
   ['cluster node NODE2 /pause', { type: 'pauseNode', node: 'NODE2' }],
@@ -248,7 +248,7 @@ const lines: Lines = [
   ['shutdown /r /f /c "new driver"', { type: 'restartComputer', node: 'NODE1' }],
 ];
 
-/** Commands of the real product that no prompt has, or that are no menu's. */
+/** Commands that have no command-line equivalent or no menu equivalent. */
 const withoutPrompt: readonly string[] = [
   'connectCable',
   'disconnectCable',
@@ -262,7 +262,7 @@ const withoutPrompt: readonly string[] = [
   'installExchange',
 ];
 
-describe('a line is the command of the menu', () => {
+describe('command lines produce the same commands as menus', () => {
   it.each([...lines, ...promptOnly])('%s', (line, command) => {
     const { world } = cluster();
     const parsed = parseCommand(command);
@@ -270,7 +270,7 @@ describe('a line is the command of the menu', () => {
     expect(commandsOf(world, line)).toEqual([command as unknown as Command]);
   });
 
-  test('every command with a spelling at the prompt is reached by a line', () => {
+  test('every command with a documented command-line syntax is covered', () => {
     const reached = new Set([...lines, ...promptOnly].map(([, { type }]) => type));
     const spelled = Object.values(commandSpecs).filter(
       ({ type, prompt }) =>

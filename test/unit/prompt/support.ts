@@ -6,7 +6,7 @@ import reasons from '../../../src/i18n/locales/en/reasons.json' with { type: 'js
 import { builtRun } from '../../support/building.ts';
 import type { Run } from '../../support/run.ts';
 
-/** What became of a line that was typed and carried out. */
+/** The result of executing a command line. */
 export interface Typed {
   readonly commands: readonly Command[];
   readonly verdicts: readonly Verdict[];
@@ -33,17 +33,17 @@ const reader: PromptReader = {
   logLine: ({ id, level, type }) => `${id} ${level} ${type}`,
 };
 
-/** The output in English. A text or a placeholder that is missing is an error. */
+/** Renders the output in English. Throws if a message or placeholder value is missing. */
 export function english(output: readonly PromptLine[]): string {
   return renderOutput(output, reader).join('\n');
 }
 
-/** The commands that a line stands for. */
+/** Returns the engine commands for a command line without executing them. */
 export function commandsOf(world: World, line: string, node = 'NODE1'): readonly Command[] {
   return runLine(world, homeOf(node), line).commands;
 }
 
-/** Types a line at a server's prompt and carries it out; waits when it says so. */
+/** Executes a line at a server's command prompt and advances time if the command waits. */
 export function type(run: Run, line: string, place: PromptPlace = homeOf('NODE1')): Typed {
   const read = runLine(run.world, place, line, reader);
   const verdicts: Verdict[] = [];
@@ -63,5 +63,5 @@ export function type(run: Run, line: string, place: PromptPlace = homeOf('NODE1'
   return { commands, verdicts, exitCode, text, place: { ...next, errorLevel: exitCode } };
 }
 
-/** The built cluster: NODE1 and NODE2 up, EVS1 on NODE1. */
+/** Returns a run in which NODE1 and NODE2 are up and NODE1 hosts EVS1. */
 export const cluster = builtRun;

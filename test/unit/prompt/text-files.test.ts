@@ -12,7 +12,7 @@ const typed = (line: string) => type(run, line);
 const online = lines.filter((line) => line.includes('group.online'));
 
 describe('type', () => {
-  test('prints cluster.log, the lines of the window (Q-12)', () => {
+  test('prints the same cluster.log lines as the log viewer (Q-12)', () => {
     expect(lines.length).toBeGreaterThan(20);
     for (const name of [
       file,
@@ -27,26 +27,26 @@ describe('type', () => {
   });
 
   it.each([
-    ['type nothing.log', 'cannot find this file'],
+    ['type nothing.log', 'cannot find the file'],
     ['type C:\\nowhere\\x.log', 'cannot find the path'],
     ['type S:\\x.log', 'cannot find the path'],
     ['type C:\\WINDOWS', 'Access is denied'],
-    ['type', 'not a whole command'],
+    ['type', 'syntax of the command is incorrect'],
   ])('%s', (line, part) => {
     expect(typed(line)).toMatchObject({ exitCode: 1 });
     expect(typed(line).text).toContain(part);
   });
 
-  test('of two files one may be missing', () => {
+  test('prints one file even if another is missing', () => {
     const both = typed(`type ${file} nothing.log`);
     expect(both.exitCode).toBe(1);
     expect(both.text).toContain(lines[0]);
-    expect(both.text).toContain('cannot find this file');
+    expect(both.text).toContain('cannot find the file');
   });
 });
 
 describe('find', () => {
-  test('prints the lines with the text below the name of the file', () => {
+  test('prints the file name followed by the matching lines', () => {
     expect(typed(`find "group.online" ${file}`).text.split('\n')).toEqual([
       '',
       '---------- C:\\WINDOWS\\CLUSTER\\CLUSTER.LOG',
@@ -55,12 +55,12 @@ describe('find', () => {
     expect(typed(`find "group.online" ${file}`).exitCode).toBe(0);
   });
 
-  test('minds case but with /i', () => {
+  test('is case-sensitive unless /i is specified', () => {
     expect(typed(`find "GROUP.online" ${file}`).exitCode).toBe(1);
     expect(typed(`find /i "GROUP.online" ${file}`).text).toContain(online[0]);
   });
 
-  test('/n, /c and /v', () => {
+  test('supports /n, /c and /v', () => {
     const first = lines.indexOf(online[0] ?? '');
     expect(typed(`find /n "group.online" ${file}`).text).toContain(`[${first + 1}]${online[0]}`);
     expect(typed(`find /c "group.online" ${file}`).text).toMatch(
@@ -74,8 +74,8 @@ describe('find', () => {
   it.each([
     ['find group.online x.log', 'quotation marks'],
     ['find /x "a" x.log', 'quotation marks'],
-    ['find "a"', 'no file is named'],
-    ['find "a" nothing.log', 'No such file: NOTHING.LOG'],
+    ['find "a"', 'Specify a file'],
+    ['find "a" nothing.log', 'File not found: NOTHING.LOG'],
     ['find "a" C:\\WINDOWS', 'Access is denied'],
   ])('%s', (line, part) => {
     expect(typed(line).exitCode).toBe(2);
@@ -84,7 +84,7 @@ describe('find', () => {
 });
 
 describe('pipes', () => {
-  test('hand on what is printed', () => {
+  test('pass output to the next command', () => {
     expect(typed(`type ${file} | find "group.online"`)).toMatchObject({
       text: online.join('\n'),
       exitCode: 0,
@@ -99,7 +99,7 @@ describe('pipes', () => {
     expect(typed('echo a"|"b | find "|"').text.trim()).toBe('a"|"b');
   });
 
-  test('carry out what stands before them, and show what became of it', () => {
+  test('execute the first command and filter its result', () => {
     const own = cluster();
     const moved = type(own, 'cluster group EVS1 /moveto:NODE2 /wait | find "EVS1"');
     expect(moved.commands).toEqual([{ type: 'moveGroup', group: 'EVS1', to: 'NODE2' }]);
@@ -108,11 +108,11 @@ describe('pipes', () => {
   });
 
   it.each([
-    ['cluster node |', 'not a whole command'],
-    ['| find "a"', 'not a whole command'],
-    ['cluster node | cluster group EVS1 /offline', 'only FIND and MORE'],
-    ['cluster group EVS1 /offline | nothing', 'only FIND and MORE'],
-    ['cluster node > x.txt', 'only FIND and MORE'],
+    ['cluster node |', 'syntax of the command is incorrect'],
+    ['| find "a"', 'syntax of the command is incorrect'],
+    ['cluster node | cluster group EVS1 /offline', 'only to FIND or MORE'],
+    ['cluster group EVS1 /offline | nothing', 'only to FIND or MORE'],
+    ['cluster node > x.txt', 'only to FIND or MORE'],
   ])('%s', (line, part) => {
     const answer = typed(line);
     expect(answer).toMatchObject({ exitCode: 1, commands: [] });
@@ -122,9 +122,9 @@ describe('pipes', () => {
 
 test('a server on which the Cluster service has never run has no log', () => {
   const never = { ...homeOf('NODE1'), node: 'EXCDC1' };
-  expect(type(run, `type ${file}`, never).text).toContain('cannot find this file');
+  expect(type(run, `type ${file}`, never).text).toContain('cannot find the file');
 });
 
-test('variables of the system', () => {
+test('expands system environment variables', () => {
   expect(typed('echo %SystemRoot% %windir% %SystemDrive%').text.trim()).toBe('C:\\WINDOWS C:\\WINDOWS C:');
 });

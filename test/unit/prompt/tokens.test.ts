@@ -9,7 +9,7 @@ import {
   splitWords,
 } from '../../../src/prompt/tokens.ts';
 
-describe('words of a line', () => {
+describe('command-line tokens', () => {
   it.each([
     ['', []],
     ['   ', []],
@@ -21,7 +21,7 @@ describe('words of a line', () => {
     expect(splitWords(line)).toEqual(words);
   });
 
-  test('are cut at the first separator outside quotes', () => {
+  test('are split at the first separator outside quotes', () => {
     expect(cut('Drive="S:"', '=')).toEqual(['Drive', '"S:"']);
     expect(cut('/moveto:NODE2', ':=')).toEqual(['/moveto', 'NODE2']);
     expect(cut('/x="a:b"', ':=')).toEqual(['/x', '"a:b"']);
@@ -35,7 +35,7 @@ describe('words of a line', () => {
     expect(listOf('')).toEqual(['']);
   });
 
-  test('may hold separators in quotes', () => {
+  test('can contain quoted separators', () => {
     expect(hasOutsideQuotes('a "b|c"', '|')).toBe(false);
     expect(hasOutsideQuotes('a | b', '|')).toBe(true);
     expect(bare('"a" b')).toBe('a b');
@@ -46,7 +46,7 @@ describe('words of a line', () => {
     expect(['pause', '/', '-1', '\\\\A'].some(isOption)).toBe(false);
   });
 
-  test('may be abbreviated down to the bracket', () => {
+  test('match any abbreviation that includes the required prefix', () => {
     expect(['force', 'forcec', 'FORCECLEANUP'].every((word) => spells('force[cleanup]', word))).toBe(true);
     expect(['forc', 'forcex', ''].some((word) => spells('force[cleanup]', word))).toBe(false);
     expect(spells('pause', 'pause')).toBe(true);

@@ -20,7 +20,7 @@ function drawingOf(model: string, side: 'front' | 'rear') {
 
 describe('drawings', () => {
   it.each(Object.entries(deviceModels))(
-    '%s: has a socket of the right shape for each port and no other',
+    '%s has exactly one socket of the correct type for each port',
     (name, model) => {
       const ports = drawnSide(name, 'rear')?.ports ?? {};
       const drawn = Object.entries(ports).map(([key, port]) => `${key} ${port.portKind}`);
@@ -29,7 +29,7 @@ describe('drawings', () => {
     },
   );
 
-  it.each(Object.keys(deviceModels))('%s: anchors lie inside the drawing', (name) => {
+  it.each(Object.keys(deviceModels))('%s has all anchors within its bounds', (name) => {
     const height = (drawnUnits(name) ?? 0) * 44 - 1;
     for (const side of bothSides) {
       const anchors = drawnSide(name, side);
@@ -47,7 +47,7 @@ describe('drawings', () => {
     }
   });
 
-  it('hold each repeated shape once, and everything that they refer to', () => {
+  it('have unique IDs and no unresolved references', () => {
     for (const model of drawnModels) {
       for (const side of bothSides) {
         const svg = svgOf(drawingOf(model, side));
@@ -63,7 +63,7 @@ describe('drawings', () => {
     }
   });
 
-  it('carry no foreign matter: no scripts, links or fonts, and no broken numbers', () => {
+  it('contain no scripts, external links, fonts or invalid numbers', () => {
     const all = drawnModels.flatMap((model) => bothSides.map((side) => drawingOf(model, side)));
     for (const svg of [...all, ...roomDrawings.map(roomDrawing)].map(svgOf)) {
       expect(svg).toMatch(/^<svg /);

@@ -14,8 +14,8 @@ function named(world: World, name: string): DeviceView {
   return device;
 }
 
-describe('the view model of a world', () => {
-  it('shows what runs, what is dark, and says so in words', () => {
+describe('rack room view model', () => {
+  it("reports each device's status and LED state", () => {
     const world = fresh();
     expect(named(world, 'LAN-SW1')).toMatchObject({ status: 'on', lamp: 'good', powered: true });
     expect(named(world, 'NODE1')).toMatchObject({
@@ -28,7 +28,7 @@ describe('the view model of a world', () => {
     expect(named(changeDevice(world, deviceId('LAN-SW1'), { broken: true }), 'LAN-SW1').status).toBe('fault');
   });
 
-  it('shows links, empty sockets and broken ones', () => {
+  it('reports connected, empty and failed ports', () => {
     const ports = new Map(named(fresh(), 'LAN-SW1').ports.map((port) => [port.key, port]));
     expect(ports.get('1')).toMatchObject({ link: 'up', label: '1', portKind: 'rj45' });
     expect(ports.get('2')).toMatchObject({ link: 'empty', cable: null });
@@ -36,20 +36,20 @@ describe('the view model of a world', () => {
     expect(broken).toMatchObject({ broken: true, link: 'down' });
   });
 
-  it('gives every port of the level a socket and every cable a way', () => {
+  it('provides a socket for every port and a route for every cable', () => {
     const model = viewModelOf(fresh());
     const layout = layoutRoom(model, 'rear');
     expect(layout.ports.size).toBe(model.devices.flatMap((device) => device.ports).length);
     expect(routeCables(model, layout)).toHaveLength(model.cables.length);
   });
 
-  it('has racks as high as the highest device needs', () => {
+  it('makes the racks tall enough for the topmost device', () => {
     const model = viewModelOf(fresh());
     const tops = model.devices.map((device) => device.unit + device.heightUnits - 1);
     expect(new Set(model.racks.map((rack) => rack.units))).toEqual(new Set([Math.max(8, ...tops)]));
   });
 
-  it('draws the cards in their slots and says how a SCSI controller is set (T-15)', () => {
+  it('shows installed cards and SCSI controller settings (T-15)', () => {
     const run = new Run(roomWithShelf());
     run.do({ type: 'placeDevice', model: 'server-2u-pci', name: 'NEW', rack: 'A', unit: 16 });
     const bare = named(run.world, 'NEW');
@@ -73,7 +73,7 @@ describe('the view model of a world', () => {
     expect(viewModelOf(run.world).racks).toEqual([{ id: 'A', units: 30 }]);
   });
 
-  it('is equal for equal worlds, and a plugged cable is a change of what rests', () => {
+  it('is equal for equal worlds and treats a new cable as a change to the static layer', () => {
     const before = fresh();
     expect(viewModelOf(before)).toEqual(viewModelOf(fresh()));
     expect(changesBetween(viewModelOf(before), viewModelOf(before))).toEqual({

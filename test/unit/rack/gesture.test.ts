@@ -38,7 +38,7 @@ describe('wiring gesture', () => {
     expect(intents()).toEqual([{ type: 'connect', from: 'A/1', to: 'B/1', cableKind: 'auto' }]);
   });
 
-  it('connects by two clicks, with the cable from the shelf', () => {
+  it('connects with two clicks, using the selected cable type', () => {
     const { gesture, down, up, intents } = hand();
     gesture.send({ type: 'SHELF', cable: 'crossover' });
     down(port('A/1'));
@@ -50,7 +50,7 @@ describe('wiring gesture', () => {
     expect(intents()).toEqual([{ type: 'connect', from: 'A/1', to: 'B/1', cableKind: 'crossover' }]);
   });
 
-  it('pulls a plug that is let go over nothing', () => {
+  it('unplugs a cable that is dropped on the background', () => {
     const { down, move, up, intents } = hand();
     down(port('A/1'), 0, plugged);
     move(nothing, 40);
@@ -58,7 +58,7 @@ describe('wiring gesture', () => {
     expect(intents()).toEqual([{ type: 'disconnect', cable: 'cable:1', port: 'A/1' }]);
   });
 
-  it('moves a plug to another port, its other end staying where it is', () => {
+  it('moves one end of a cable to another port', () => {
     const { down, move, up, intents } = hand();
     down(port('A/1'), 0, plugged);
     move(port('B/1'), 40);
@@ -69,7 +69,7 @@ describe('wiring gesture', () => {
     ]);
   });
 
-  it('puts a lifted plug back where it was', () => {
+  it('changes nothing if a plug is returned to its port', () => {
     const { gesture, down, move, up, intents } = hand();
     down(port('A/1'), 0, plugged);
     move(nothing, 40);
@@ -78,7 +78,7 @@ describe('wiring gesture', () => {
     expect(gesture.holding()).toBe(false);
   });
 
-  it('tries a port that refuses all the same, for the record, and keeps a clicked cable in the hand', () => {
+  it('submits a rejected connection so that it is logged, and keeps holding the cable', () => {
     const { gesture, down, up, said } = hand();
     down(port('A/1'));
     up(port('A/1'));
@@ -90,7 +90,7 @@ describe('wiring gesture', () => {
     expect(gesture.holding()).toBe(true);
   });
 
-  it('does not pull a plug that another port refuses, and says why', () => {
+  it('leaves a cable connected and reports the reason if the new port rejects it', () => {
     const { down, move, up, intents, said } = hand();
     down(port('A/1'), 0, plugged);
     move(port('B/1'), 40);
@@ -99,7 +99,7 @@ describe('wiring gesture', () => {
     expect(said).toEqual([{ type: 'refused', port: 'B/1', note: 'occupied' }]);
   });
 
-  it('forgets everything at Escape', () => {
+  it('cancels on Escape', () => {
     const { gesture, down, move, intents } = hand();
     down(port('A/1'), 0, plugged);
     move(nothing, 40);
@@ -109,7 +109,7 @@ describe('wiring gesture', () => {
     expect(intents()).toEqual([]);
   });
 
-  it('presses what is under the finger, but not when it slid off', () => {
+  it('activates the target unless the pointer moves away before release', () => {
     const { down, move, up, intents } = hand();
     const console: RoomHit = { kind: 'console', device: 'dev:N' };
     const power: RoomHit = { kind: 'power', device: 'dev:N' };
@@ -128,7 +128,7 @@ describe('wiring gesture', () => {
     ]);
   });
 
-  it('pans with an empty hand and with a cable in it', () => {
+  it('pans whether or not a cable is being held', () => {
     const { gesture, down, move, up } = hand();
     down(nothing);
     move(nothing, 20);
@@ -144,10 +144,10 @@ describe('wiring gesture', () => {
   });
 });
 
-describe('the power button', () => {
+describe('power button and disk bay', () => {
   const power: RoomHit = { kind: 'power', device: 'dev:X' };
 
-  it('is pressed by a click and held by four seconds, before it is let go', () => {
+  it('treats a click as a press and triggers a hold after four seconds, before release', () => {
     vi.useFakeTimers();
     const { down, up, intents } = hand();
     down(power);
@@ -162,7 +162,7 @@ describe('the power button', () => {
     vi.useRealTimers();
   });
 
-  it('is known to be held, and for how much of the time, until it goes off', () => {
+  it('reports progress until the hold is triggered', () => {
     vi.useFakeTimers();
     const { down, up, gesture } = hand();
     down({ kind: 'device', device: 'dev:X' });
@@ -177,14 +177,14 @@ describe('the power button', () => {
     expect([900, 1_900, 3_990].map((heldMs) => heldShare(heldMs, true))).toEqual([0, 0.25, 0.75]);
   });
 
-  it('is pressed for a new disk where the old one is dead', () => {
+  it('replaces a failed system disk on click', () => {
     const { down, up, intents } = hand();
     down({ kind: 'systemDisk', device: 'dev:X' });
     up({ kind: 'systemDisk', device: 'dev:X' });
     expect(intents()).toEqual([{ type: 'replaceDisk', device: 'dev:X' }]);
   });
 
-  it('is not held by a hand that has moved away, nor is anything else', () => {
+  it('does not trigger a hold if the pointer moves away or is on another target', () => {
     vi.useFakeTimers();
     const { down, move, up, intents } = hand();
     down(power);

@@ -9,7 +9,7 @@ import {
 import { failureRoom, fullRoom, withDeadDisk } from '../../perf/room/fixture-rooms.ts';
 
 describe('layout', () => {
-  it('puts devices into their units, from the bottom', () => {
+  it('positions devices by rack unit, counting from the bottom', () => {
     const layout = layoutRoom(failureRoom(), 'rear');
     const ups = layout.devices.get('dev:UPS-A');
     const rack = layout.racks[0];
@@ -17,7 +17,7 @@ describe('layout', () => {
     expect(ups?.height).toBe(87);
   });
 
-  it('finds the port under a point, and the nearest of two', () => {
+  it('finds the nearest port at a point', () => {
     const layout = layoutRoom(failureRoom(), 'rear');
     for (const port of layout.ports.values()) {
       expect(hitAt(layout, port.cx, port.cy)).toEqual({ kind: 'port', port: port.id, device: port.device });
@@ -38,7 +38,7 @@ describe('layout', () => {
     expect(layoutRoom(failureRoom(), 'rear').hits.some((hit) => hit.action === 'power')).toBe(false);
   });
 
-  it('has a place at the front to take a dead system disk by, and none for one that works', () => {
+  it('has a clickable disk bay at the front only if the system disk has failed', () => {
     const disksIn = (room: RackViewModel) =>
       layoutRoom(room, 'front').hits.filter((hit) => hit.action === 'systemDisk');
     expect(disksIn(failureRoom())).toEqual([]);
@@ -67,14 +67,14 @@ describe('cable routes', () => {
     }
   });
 
-  it('do not depend on the order in which cables were plugged', () => {
+  it('do not depend on the order in which cables were connected', () => {
     const room = failureRoom();
     const layout = layoutRoom(room, 'rear');
     const turned = { ...room, cables: room.cables.toReversed() };
     expect(routeCables(turned, layout)).toEqual(routeCables(room, layout));
   });
 
-  it('lie side by side below a device, wide apart where the unit below is free', () => {
+  it('run in parallel below a device, with wider spacing if the unit below is empty', () => {
     const room = failureRoom();
     const layout = layoutRoom(room, 'rear');
     const drops = routeCables(room, layout).flatMap((route) => {
@@ -91,7 +91,7 @@ describe('cable routes', () => {
     expect(Math.abs((drops[0] ?? 0) - (drops[1] ?? 0))).toBeGreaterThan(4);
     const sockets = [...layout.ports.values()];
     const roomOf = (id: string) => sockets.find((port) => port.id === id)?.laneRoom ?? 0;
-    // HUB1 stands right on FC-SW1; below FC-SW1 a unit is free.
+    // HUB1 is mounted directly above FC-SW1, and the unit below FC-SW1 is empty.
     expect(roomOf('HUB1/1')).toBeLessThan(8);
     expect(roomOf('FC-SW1/1')).toBeGreaterThan(38);
   });
@@ -99,7 +99,7 @@ describe('cable routes', () => {
   it.each([
     ['failure', failureRoom()],
     ['full', fullRoom()],
-  ] as const)('never cross print, lamps or names: %s room', (_name, room) => {
+  ] as const)('never cross labels, LEDs or device names in the %s room', (_name, room) => {
     const layout = layoutRoom(room, 'rear');
     const routes = routeCables(room, layout);
     const crossed: string[] = [];
@@ -140,8 +140,8 @@ describe('cable routes', () => {
   });
 });
 
-describe('the full room', () => {
-  it('is as large as the benchmark demands', () => {
+describe('full room fixture', () => {
+  it("meets the benchmark's size requirements", () => {
     const room = fullRoom();
     expect(room.racks).toHaveLength(2);
     expect(room.devices).toHaveLength(32);

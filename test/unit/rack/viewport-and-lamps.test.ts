@@ -23,7 +23,7 @@ const sizes = fc.record({
 });
 
 describe('viewport', () => {
-  it('goes back and forth between canvas and room', () => {
+  it('converts between canvas and room coordinates', () => {
     const view = fitRoom(room, { width: 1100, height: 846 });
     const there = toRoom(view, { x: 300, y: 200 });
     const back = toCanvas(view, there);
@@ -31,7 +31,7 @@ describe('viewport', () => {
     expect(back.y).toBeCloseTo(200);
   });
 
-  it('keeps the room on the canvas and the zoom in its bounds, wherever the wheel turns', () => {
+  it('keeps the room visible and the zoom within limits for any wheel input', () => {
     fc.assert(
       fc.property(
         sizes,
@@ -45,7 +45,7 @@ describe('viewport', () => {
             view = zoomAbout(view, factor, { x, y }, room, canvas, MAX_ZOOM);
           expect(view.zoom).toBeGreaterThanOrEqual(least - 1e-9);
           expect(view.zoom).toBeLessThanOrEqual(Math.max(MAX_ZOOM, least) + 1e-9);
-          // The picture of the whole room, as large as the canvas, still covers it.
+          // The scaled canvas-sized image of the room must still cover the canvas.
           const fit = fitRoom(room, canvas);
           const scale = view.zoom / fit.zoom;
           const left = view.x - fit.x * scale;
@@ -57,7 +57,7 @@ describe('viewport', () => {
     );
   });
 
-  it('zooms about the pointer: what is under it stays there', () => {
+  it('keeps the point under the pointer fixed while zooming', () => {
     fc.assert(
       fc.property(
         sizes,
@@ -76,7 +76,7 @@ describe('viewport', () => {
     );
   });
 
-  it('rides from one view to the other and arrives', () => {
+  it('interpolates from the start view to the target view', () => {
     const from = { zoom: 0.5, x: 10, y: 20 };
     const to = { zoom: 3, x: -400, y: -900 };
     expect(between(from, to, 0)).toEqual(from);
@@ -86,15 +86,15 @@ describe('viewport', () => {
   });
 });
 
-describe('lamps', () => {
-  it('are dark on a server without power, but for its status', () => {
+describe('LEDs', () => {
+  it('are off on a server without power, except for the status LED', () => {
     const model = failureRoom();
     const lamps = lampsOf(model, layoutRoom(model, 'rear'));
     const ofNode1 = lamps.filter((lamp) => lamp.key.startsWith('dev:NODE1#'));
     expect(ofNode1.map((lamp) => [lamp.key, lamp.state])).toEqual([['dev:NODE1#status', 'fault']]);
   });
 
-  it('show link where there is link, and nothing at the dark end of a cable', () => {
+  it('show a link only if both ends of the cable have power', () => {
     const model = failureRoom();
     const keys = lampsOf(model, layoutRoom(model, 'rear')).map((lamp) => lamp.key);
     expect(keys).toContain('dev:NODE2#link-nic1');
@@ -103,7 +103,7 @@ describe('lamps', () => {
     expect(keys).not.toContain('dev:NODE2#link-nic2');
   });
 
-  it('show a dead system disk amber, even while its server is off, and a good one only while it runs', () => {
+  it('show a failed system disk in amber even if the server is off, and a healthy disk only while it is on', () => {
     const diskLamps = (room: RackViewModel) =>
       lampsOf(room, layoutRoom(room, 'front')).flatMap(({ key, state }) =>
         key.endsWith('#systemDisk') ? [[key, state]] : [],
@@ -118,7 +118,7 @@ describe('lamps', () => {
     expect(diskLamps(off(withDeadDisk(model, 'NODE2')))).toEqual([['dev:NODE2#systemDisk', 'warning']]);
   });
 
-  it('blink by their own pattern: faults twice and a pause, link never', () => {
+  it('blink twice and pause for a fault, and stay lit for a link', () => {
     const base = { key: 'x', x: 0, y: 0, r: 1 };
     const fault = Array.from({ length: 12 }, (_, step) => isLit({ ...base, state: 'fault' }, step));
     expect(fault).toEqual([true, false, true, false, false, false, true, false, true, false, false, false]);

@@ -9,7 +9,7 @@ const given = {
   evs: [{ name: 'EVS1', owner: 'A', users: 10 }],
 };
 
-/** All that a case can say of a fault; each kind takes what it needs of it. */
+/** Every field that a scenario can specify for a fault. Each fault kind uses a subset. */
 const said = {
   node: 'A',
   network: 'Public',
@@ -30,11 +30,11 @@ function caseOf(fail: Readonly<Record<string, unknown>>) {
   return read;
 }
 
-describe('a behaviour case', () => {
-  // A dead power supply is a dead feed there, and a cable is pulled: hands do both.
+describe('test scenario', () => {
+  // Scenarios simulate power and cable faults by unplugging cables instead of injecting a fault.
   const byHand: readonly FaultKind[] = ['power', 'cable'];
 
-  it.each(kinds.filter((kind) => !byHand.includes(kind)))('can speak of %s and has just that', (kind) => {
+  it.each(kinds.filter((kind) => !byHand.includes(kind)))('can inject the %s fault', (kind) => {
     const read = caseOf({ kind, ...said });
     if (!read.ok) throw new Error(JSON.stringify(read.error));
     const [scenario] = read.value;

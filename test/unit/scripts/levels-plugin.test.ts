@@ -14,7 +14,7 @@ function write(path: string, text: string): void {
   writeFileSync(join(root, path), text);
 }
 
-/** What a module of the plugin exports, evaluated as the browser would. */
+/** Evaluates a generated module and returns its exports. */
 async function evaluated(source: string): Promise<Record<string, unknown>> {
   return (await import(`data:text/javascript,${encodeURIComponent(source)}`)) as Record<string, unknown>;
 }
@@ -27,12 +27,12 @@ write('01-first/text.de.yaml', 'title: Erstes\nsummary: "Kurz </script>"\n');
 write('presets/two-nodes.yaml', '- boot\n');
 
 describe('levels plugin', () => {
-  it('lists folders with a level, in order', () => {
+  it('lists level folders in order', () => {
     expect(listLevelIds(root)).toEqual(['01-first', '02-second']);
     expect(listLevelIds(join(root, 'nowhere'))).toEqual([]);
   });
 
-  it('puts only what the course map shows into the index', async () => {
+  it('includes only course map data in the index', async () => {
     const { levelIndex, loadLevel } = await evaluated(indexModule(root));
     expect(levelIndex).toEqual([
       {
@@ -47,24 +47,26 @@ describe('levels plugin', () => {
       { id: '02-second', chapter: 'change', course: null, text: {} },
     ]);
     const load = loadLevel as (id: string) => Promise<unknown>;
-    await expect(load('03-third')).rejects.toThrow('There is no level "03-third"');
-    await expect(load('constructor')).rejects.toThrow('There is no level "constructor"');
+    await expect(load('03-third')).rejects.toThrow('Unknown level "03-third"');
+    await expect(load('constructor')).rejects.toThrow('Unknown level "constructor"');
   });
 
-  it('gives a level as it was compiled, without what only its proof needs', async () => {
+  it('exports the compiled level without its validation-only data', async () => {
     const { level } = await evaluated(levelModule(compiledText('levels/01-first-cluster')));
     const { blunders, ...playable } = levelOne();
     expect(level).toEqual(playable);
     expect(blunders.length).toBeGreaterThan(0);
   });
 
-  it('names file, line, column and remedy of a level that is wrong', () => {
+  it('reports the file, line, column and remedy for an invalid level', () => {
     write('09-broken/level.yaml', 'id: 09-broken\nfaults: [\n');
     expect(() => compiledText(join(root, '09-broken'))).toThrow(/09-broken\/level\.yaml:\d+:\d+: /);
     write('09-broken/level.yaml', 'id: one\nid: two\n');
-    expect(() => compiledText(join(root, '09-broken'))).toThrow(/09-broken\/level\.yaml:2:1: .*second time/);
+    expect(() => compiledText(join(root, '09-broken'))).toThrow(
+      /09-broken\/level\.yaml:2:1: .*more than once/,
+    );
     write('09-broken/level.yaml', 'idd: 09-broken\n');
     expect(() => compiledText(join(root, '09-broken'))).toThrow(/solution\.yaml:1:1: .*\n {2}\S/);
-    expect(() => compiledText(join(root, 'nowhere'))).toThrow('There is no level');
+    expect(() => compiledText(join(root, 'nowhere'))).toThrow(/The level ".*nowhere" was not found/);
   });
 });

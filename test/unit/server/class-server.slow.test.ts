@@ -35,7 +35,7 @@ const refusal = (work: Promise<unknown>) =>
     (error: unknown) => (error instanceof Refused ? `${error.status} ${error.message}` : String(error)),
   );
 
-/** Says something on a new line; gives what comes back until the server hangs up or has answered. */
+/** Sends messages on a new WebSocket and resolves with the first reply or the close code. */
 function sayOnLine(...texts: readonly string[]): Promise<string> {
   const socket = new WebSocket(`${server.url.replace('http', 'ws')}/class/line`);
   return new Promise((done) => {
@@ -51,8 +51,8 @@ function sayOnLine(...texts: readonly string[]): Promise<string> {
   });
 }
 
-describe('other people’s rooms', () => {
-  it('are closed to whoever has no token, a wrong one, or that of a seat', async () => {
+describe("other trainees' data", () => {
+  it('is inaccessible with no token, an invalid token or a trainee token', async () => {
     const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin: made.pin, name: 'Cleo' });
     const paths = [`classes/${made.id}/desks`, 'classes', `classes/${made.id}/orders`];
     for (const own of ['', 'wrong', token])
@@ -68,14 +68,14 @@ describe('other people’s rooms', () => {
   });
 });
 
-describe('what a desk sends', () => {
+describe('desk message', () => {
   it.each([
-    ['no JSON', '{'],
-    ['another message', '{"t":"order"}'],
-    ['a log before a greeting', JSON.stringify({ t: 'log' })],
-    ['more than a message holds', JSON.stringify({ t: 'hello', token: 'x'.repeat(70_000) })],
-    ['more than a line takes', 'x'.repeat(500_000)],
-  ])('is refused when it is %s', async (_, text) => {
+    ['not JSON', '{'],
+    ['of an unknown type', '{"t":"order"}'],
+    ['a log sent before the handshake', JSON.stringify({ t: 'log' })],
+    ['over the message size limit', JSON.stringify({ t: 'hello', token: 'x'.repeat(70_000) })],
+    ['over the WebSocket payload limit', 'x'.repeat(500_000)],
+  ])('is rejected if it is %s', async (_, text) => {
     expect(await sayOnLine(text)).toMatch(/^closed 10(08|09)$/);
   });
 });
@@ -83,16 +83,16 @@ describe('what a desk sends', () => {
 it.each([
   ['an empty name', { name: ' ' }],
   ['a name that is too long', { name: 'x'.repeat(41) }],
-  ['a name that writes backwards', { name: 'a\u202eb' }],
-  ['a number with letters', { pin: '12345a' }],
-])('nobody sits down with %s', async (_, change) => {
+  ['a right-to-left override in the name', { name: 'a\u202eb' }],
+  ['a nonnumeric PIN', { pin: '12345a' }],
+])('rejects a join request with %s', async (_, change) => {
   const own = new Trainer(server.url);
   expect(await refusal(own.ask('POST', 'join', { pin: made.pin, name: 'A', ...change }))).toBe(
     '400 malformed',
   );
 });
 
-it('a level that no room can be made of is refused', async () => {
+it('rejects a class whose level is missing or invalid', async () => {
   const level = { id: 'x', hash: '0123456789abcdef', setup: {}, objectives: [], texts: {} };
   expect(await refusal(trainer.makeClass({ levelId: 'x', level }))).toBe('400 noLevel');
   expect(await refusal(trainer.makeClass({ levelId: '../x', level: undefined }))).toBe('404 noLevel');
@@ -101,21 +101,21 @@ it('a level that no room can be made of is refused', async () => {
   expect(await refusal(trainer.makeClass({ levelId: 'broken', level: undefined }))).toBe('400 brokenLevel');
 });
 
-it('the same order given twice counts once, and a class is gone with all of its data', async () => {
+it('deduplicates instructor commands and deletes a class with all its data', async () => {
   const other = await trainer.makeClass();
   const order = { id: 'once', to: 'all', at: null, say: 'Hello' } as const;
   const [first, second] = [await trainer.order(other.id, order), await trainer.order(other.id, order)];
   expect(second).toEqual(first);
   expect(await trainer.orders(other.id)).toHaveLength(1);
   const client = await DeskClient.sitDown(trainer, server.url, other.pin, 'Dora');
-  await until(() => client.desk.memory().have === 1, 'the order');
+  await until(() => client.desk.memory().have === 1, 'the instructor command');
   await trainer.ask('DELETE', `trainer/classes/${other.id}`);
   await until(() => client.over === 'removed', 'the end of the class');
   expect(await refusal(trainer.desks(other.id))).toBe('404 noClass');
   expect(await refusal(trainer.order(other.id, { ...order, id: 'late' }))).toBe('404 noClass');
 });
 
-it('only a planned order of the same class can be taken back', async () => {
+it('allows withdrawing only a scheduled command in the same class', async () => {
   const { id } = await trainer.makeClass();
   const give = (name: string, rest: object) => trainer.order(id, { id: name, to: 'all', at: null, ...rest });
   await give('planned', { at: 60_000, say: 'Later' });
@@ -125,7 +125,7 @@ it('only a planned order of the same class can be taken back', async () => {
   expect(await give('c', { withdraw: 1 })).toEqual({ n: 3 });
 });
 
-it('who comes back with his own name and token keeps his seat, and under another name gets another', async () => {
+it('keeps the seat when a trainee rejoins with the same name and token, and creates one for a new name', async () => {
   const { pin } = await trainer.makeClass();
   const join = async (name: string, token: string) => {
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
@@ -139,8 +139,8 @@ it('who comes back with his own name and token keeps his seat, and under another
   expect((await join('Flo', token)).token).not.toBe(token);
 });
 
-// Last, since this address has to wait from then on.
-it('classes are not found by trying numbers: wrong ones make an address wait, right ones never', async () => {
+// This test must run last because it leaves the client address rate-limited.
+it('rate-limits incorrect PINs but not correct ones', async () => {
   const own = new Trainer(server.url);
   const join = (pin: string, name: string) => refusal(own.ask('POST', 'join', { pin, name }));
   for (let right = 0; right < 30; right++) expect(await join(made.pin, `Right ${right}`)).toBe('nothing');

@@ -33,7 +33,7 @@ beforeAll(async () => {
 
 afterAll(() => server.close());
 
-/** A line on which one says something and hears the next answer, or that it was closed. */
+/** Opens a WebSocket. `next` resolves with the next message or the close code. */
 function callServer() {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/class/line`);
   const heard: string[] = [];
@@ -53,7 +53,7 @@ function callServer() {
   };
 }
 
-it('an older line to a seat ends, and nothing more is taken from it', async () => {
+it('closes the older connection to a seat and rejects its messages', async () => {
   const { pin } = await trainer.makeClass();
   const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
   const hello = { t: 'hello', token, have: 0, simVersion };
@@ -82,14 +82,14 @@ it('an older line to a seat ends, and nothing more is taken from it', async () =
   newer.close();
 });
 
-it('an order that cannot be read for the desks reaches them all the same: they call again', async () => {
+it('delivers an instructor command after a database read error by making desks reconnect', async () => {
   const made = await trainer.makeClass();
   const client = await DeskClient.sitDown(trainer, url, made.pin, 'Bert');
   client.work(1000);
-  await until(() => client.isAllKept(), 'the line');
-  const read = vi.spyOn(store, 'ordersAfter').mockRejectedValueOnce(new Error('The database is away'));
+  await until(() => client.isAllKept(), 'the connection');
+  const read = vi.spyOn(store, 'ordersAfter').mockRejectedValueOnce(new Error('Database unavailable'));
   await trainer.order(made.id, { id: 'a', to: 'all', at: null, say: 'Hello' });
-  await until(() => client.desk.memory().have === 1, 'the order');
+  await until(() => client.desk.memory().have === 1, 'the instructor command');
   expect(client.traffic.outages).toHaveLength(1);
   read.mockRestore();
   client.close();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { FailedTries } from '../../../src/server/failed-tries.ts';
 
-it('an address waits after too many wrong tries, and no other does', () => {
+it('temporarily blocks only the address that made too many failed attempts', () => {
   let now = 1000;
   const tries = new FailedTries(3, () => now);
   for (let count = 0; count < 3; count++) {

@@ -53,7 +53,7 @@ function makeExam(wanted: Partial<NewHeldExam> = {}): Promise<ClassRecord> {
   return trainer.ask('POST', 'trainer/exams', { ...usual, ...window, ...wanted });
 }
 
-/** What the command line says of evidence: its exit code and its words. */
+/** Runs `sim evidence` and returns its exit code and output. */
 async function verdictOn(evidence: Evidence, key?: string): Promise<string> {
   const lines: string[] = [];
   const output = { line: (line: string) => lines.push(line), error: (line: string) => lines.push(line) };
@@ -72,7 +72,7 @@ async function sitDown(pin: string, name: string): Promise<Candidate> {
   return candidate;
 }
 
-it('a candidate who knows everything gets 1000 points, and nothing that was sent before tells what is right', async () => {
+it('awards 1000 points for a perfect exam and does not reveal answer keys before the end', async () => {
   const { id, pin } = await makeExam();
   const anna = await sitDown(pin, 'Anna');
   for (const { options, text } of anna.seat?.paper?.items ?? expect.fail()) {
@@ -87,13 +87,13 @@ it('a candidate who knows everything gets 1000 points, and nothing that was sent
   expect((await look(id)).candidates[0]).toMatchObject({ points: 1000, isPassed: true });
 });
 
-/** The first question that somebody was asked, by its own name. */
+/** Returns the question bank ID of the candidate's first question. */
 function taskOf({ seat }: Candidate): string {
   const question = seat?.paper?.items[0]?.text['en']?.question;
   return stock.items.find(({ text }) => text['en']?.question === question)?.id ?? expect.fail();
 }
 
-it('the evidence is signed by the server, and shows what was changed in it', async () => {
+it('signs the evidence file so that tampering is detected', async () => {
   const { pin } = await makeExam();
   const anna = await sitDown(pin, 'Anna');
   await anna.answerAll(MINUTE, stock.items);
@@ -101,23 +101,25 @@ it('the evidence is signed by the server, and shows what was changed in it', asy
   const { evidence } = await anna.result();
   const { key } = await trainer.ask<{ key: string }>('GET', 'key');
   expect(await namedKey(url)).toEqual({ ok: true, value: key });
-  expect(await verdictOn(evidence, key)).toMatch(/^0 [\s\S]*by the key that you have named[\s\S]*agrees/);
+  expect(await verdictOn(evidence, key)).toMatch(
+    /^0 [\s\S]*Signed with the key that you specified[\s\S]*Verification succeeded/,
+  );
   expect(checkSignature(evidence, null)).toMatchObject({
     isGood: true,
-    text: expect.stringContaining('which you have not named'),
+    text: expect.stringContaining('Use --key to verify the signer'),
   });
   expect(checkSignature(evidence, 'A'.repeat(43))).toMatchObject({
     isGood: false,
-    text: expect.stringContaining('and not by the one'),
+    text: expect.stringContaining('not the key that you specified'),
   });
   const { checksum: _, signature, ...whole } = evidence;
   const better = { ...whole, finishedAt: whole.finishedAt - 1 };
   const forged = { ...better, checksum: hashOf(better), signature } as Evidence;
-  expect(await verdictOn(forged)).toMatch(/^1 [\s\S]*changed after it was signed/);
-  expect(await verdictOn(forged, 'nobody')).toMatch(/^2 nobody is no key/);
+  expect(await verdictOn(forged)).toMatch(/^1 [\s\S]*modified after it was signed/);
+  expect(await verdictOn(forged, 'nobody')).toMatch(/^2 "nobody" is not a valid public key/);
 });
 
-it('who begins late has until the end of the sitting, and extra time goes beyond it', async () => {
+it("ends a late starter's exam when the session closes, unless they have extra time", async () => {
   const { id, pin } = await makeExam();
   now += 50 * MINUTE;
   const [anna, bert] = [await sitDown(pin, 'Anna'), await sitDown(pin, 'Bert')];
@@ -135,7 +137,7 @@ it('who begins late has until the end of the sitting, and extra time goes beyond
   expect((await anna.result()).evidence.result.points).toBe(1000);
 });
 
-it('what arrives after the end counts when the trainer lets it, and the certificate of before is told to be changed', async () => {
+it('counts late answers if the instructor accepts them, and marks the earlier certificate as changed', async () => {
   const { id, pin } = await makeExam();
   const anna = await sitDown(pin, 'Anna');
   await anna.answerAll(MINUTE, stock.items.slice(0, 250));
@@ -147,14 +149,14 @@ it('what arrives after the end counts when the trainer lets it, and the certific
   await trainer.ask('POST', `trainer/candidates/${row?.id}/late`, {});
   const after = await anna.result();
   expect([before.evidence.result.points < 1000, after.evidence.result.points]).toEqual([true, 1000]);
-  expect(await verdictOn(after.evidence)).toMatch(/^0 [\s\S]*after the end counts/);
-  const said = (code: string) => trainer.ask('GET', `certificates/${code}`);
-  expect(await said(before.code)).toMatchObject({ name: 'Anna', isChanged: true, points: 1000 });
-  expect(await said(after.code)).toMatchObject({ name: 'Anna', isChanged: false, points: 1000 });
-  expect(await refusal(said('unknown'))).toBe('403 noCertificate');
+  expect(await verdictOn(after.evidence)).toMatch(/^0 [\s\S]*after the deadline was accepted/);
+  const lookUp = (code: string) => trainer.ask('GET', `certificates/${code}`);
+  expect(await lookUp(before.code)).toMatchObject({ name: 'Anna', isChanged: true, points: 1000 });
+  expect(await lookUp(after.code)).toMatchObject({ name: 'Anna', isChanged: false, points: 1000 });
+  expect(await refusal(lookUp('unknown'))).toBe('403 noCertificate');
 });
 
-it('nobody begins before the time or after it, or without the password', async () => {
+it("rejects candidates outside the session's time window or without the password", async () => {
   const { pin } = await makeExam({ from: now + 5 * MINUTE, until: now + 60 * MINUTE, password: 'sesam' });
   const anna = new Candidate(url, 'Anna');
   expect(await refusal(anna.join(pin))).toBe('401 needsPassword');
@@ -167,7 +169,7 @@ it('nobody begins before the time or after it, or without the password', async (
   expect(await refusal(makeExam({ examId: 'nothing' }))).toBe('404 noExam');
 });
 
-it('who goes on at another computer has all that had arrived, and the first computer nothing more to say', async () => {
+it("restores saved answers on a second computer and revokes the first computer's access", async () => {
   const { id, pin } = await makeExam();
   const [first, second] = [await sitDown(pin, 'Anna'), new Candidate(url, 'anna')];
   await first.answerAll(MINUTE, stock.items);
@@ -181,7 +183,7 @@ it('who goes on at another computer has all that had arrived, and the first comp
   expect(await refusal(first.act(2 * MINUTE, { act: 'finish' }))).toBe('404 noSeat');
 });
 
-it('a question that is withdrawn after an appeal counts for nobody, and everybody learns that his result has changed', async () => {
+it('excludes a question that is withdrawn after an appeal and notifies candidates of their new results', async () => {
   const { id, pin } = await makeExam();
   const [anna, bert] = [await sitDown(pin, 'Anna'), await sitDown(pin, 'Bert')];
   const task = taskOf(anna);
@@ -206,10 +208,10 @@ it('a question that is withdrawn after an appeal counts for nobody, and everybod
   expect(await verdictOn(after[0]?.evidence ?? expect.fail())).toMatch(/^0 [\s\S]*Withdrawn/);
 });
 
-// Last, since this address has to wait from then on.
-it('certificates are not found by trying codes', async () => {
-  const said = new Set<string>();
+// This test must run last because it leaves the client address rate-limited.
+it('rate-limits attempts to guess certificate codes', async () => {
+  const responses = new Set<string>();
   for (let tries = 0; tries < 25; tries++)
-    said.add(await refusal(trainer.ask('GET', `certificates/${tries}`)));
-  expect([...said]).toEqual(['403 noCertificate', '429 tooManyTries']);
+    responses.add(await refusal(trainer.ask('GET', `certificates/${tries}`)));
+  expect([...responses]).toEqual(['403 noCertificate', '429 tooManyTries']);
 });

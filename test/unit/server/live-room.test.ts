@@ -7,7 +7,7 @@ import { levelCalled } from '../../levels/support.ts';
 
 const SEED = 7;
 
-/** The solution of a level, played in the level as a candidate has it. */
+/** Plays the reference solution in the stripped-down level that a candidate receives. */
 function solved(levelId: string): RoomRun {
   const level = levelCalled(levelId);
   const scripted = createSession({ level, seed: SEED });
@@ -22,14 +22,14 @@ function solved(levelId: string): RoomRun {
 }
 
 it.each(['06-somebody-elses-cluster', '26-another-colleague'])(
-  'a run of %s that was played without any help is worth what it is worth with its solution',
+  'a run of %s with help removed earns gold when replayed against the full level',
   async (id) => {
     const lived = await liveRoom(levelCalled(id), SEED, solved(id));
     expect(lived).toMatchObject({ ok: true, report: { medal: 'gold' } });
   },
 );
 
-it('a level that is sent before the end tells neither its solution nor what to do', () => {
+it('a level sent during an exam contains no solution or hints', () => {
   const level = levelCalled('26-another-colleague');
   const sent = withoutHelp(level);
   expect([sent.reference, sent.coach, sent.hash]).toEqual([[], undefined, level.hash]);

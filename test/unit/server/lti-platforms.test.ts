@@ -16,7 +16,10 @@ const TEACHER = [`${ROLE}membership#Instructor`];
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const DAY_MS = 86_400_000;
 
-/** The LTI routes on a controlled clock. Grades are set directly; `lti.slow.test.ts` covers grading from real logs. */
+/**
+ * Starts the LTI routes with a fake clock. Grades are set directly; `lti.slow.test.ts` covers grading from
+ * real logs.
+ */
 async function setUp(product: Product = 'moodle') {
   vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'] });
   const polls = vi.spyOn(GradeReturn.prototype as unknown as { look(): Promise<void> }, 'look');
@@ -140,7 +143,7 @@ describe('a grade in Moodle', () => {
     expect(gradebook.cell('first', 'ada').grade).toBe(85);
   });
 
-  it('is not retried forever after a rejection, but again after a launch', async () => {
+  it('stops being retried after repeated rejections and is resent after the next launch', async () => {
     const { platform, gradebook, launch, earn, poll, log } = await setUp();
     gradebook.unenrolled.add('ada');
     await launch('ada');
@@ -172,7 +175,7 @@ describe('a grade in Moodle', () => {
     expect(['ada', 'bob'].map((name) => gradebook.cell('second', name).grade)).toEqual([85, 34]);
   });
 
-  it('is not held up by the locked grade of another learner', async () => {
+  it("is not blocked by another learner's locked grade", async () => {
     const { gradebook, launch, earn } = await setUp();
     gradebook.locked.add('ada');
     for (const name of ['ada', 'bob']) await launch(name).then(() => earn(name, 70));
@@ -205,7 +208,7 @@ describe('a grade in Canvas', () => {
     expect(gradebook.cell('first', 'ada')).toMatchObject({ grade: 100, attempts: 1, submittedAt });
   });
 
-  it('may go to the host of the institution if Canvas is hosted', () => {
+  it("can be sent to the institution's domain for cloud-hosted Canvas", () => {
     const allows = (login: string, host: string) =>
       takesGradesAt({ issuer: 'i', clientId: 'c', deployments: [], login, token: login, keys: login }, host);
     expect(allows('https://sso.canvaslms.com/api', 'https://school.instructure.com/api')).toBe(true);

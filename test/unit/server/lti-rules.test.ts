@@ -13,7 +13,7 @@ const platform = {
 };
 
 describe('lti.json', () => {
-  it('has the address of the server and its platforms', () => {
+  it('specifies the server address and the registered platforms', () => {
     const settings = { address: 'https://room.test/class', platforms: [platform] };
     expect(readLtiSettings(JSON.stringify(settings))).toEqual({
       ok: true,
@@ -22,26 +22,26 @@ describe('lti.json', () => {
   });
 
   it.each([
-    ['no JSON', '{', /JSON/],
+    ['invalid JSON', '{', /JSON/],
     ['no address', { platforms: [] }, /^address: /],
-    ['an address of another kind', { address: 'file:///x', platforms: [] }, /^address: has to be an address/],
+    ['a non-HTTP address', { address: 'file:///x', platforms: [] }, /^address: must be a URL/],
     [
       'no deployment',
       { address: 'https://a.test', platforms: [{ ...platform, deployments: [] }] },
       /^platforms\.0\.deployments: /,
     ],
     [
-      'a misspelt key',
+      'a misspelled key',
       { address: 'https://a.test', platforms: [], plattforms: 1 },
       /^the file: .*plattforms/,
     ],
-  ])('with %s says what is wrong and where', (_, file, problem) => {
+  ])('with %s produces an error that identifies the problem', (_, file, problem) => {
     const read = readLtiSettings(typeof file === 'string' ? file : JSON.stringify(file));
     expect(read.ok ? '' : read.error).toMatch(problem);
   });
 });
 
-it('grades go to hosts that are registered, and nowhere else', () => {
+it('sends grades only to registered hosts', () => {
   const takes = (address: string, grades?: string[]) =>
     takesGradesAt(grades === undefined ? platform : { ...platform, grades }, address);
   expect(takes('https://lms.test/items/1')).toBe(true);
@@ -54,7 +54,7 @@ it('grades go to hosts that are registered, and nowhere else', () => {
   expect(takes('https://school.test/items/1', ['https://school.test'])).toBe(true);
 });
 
-it('the newest run that has ended counts, and before the first one what was reached so far', () => {
+it('grades the latest finished run, or the current progress if no run has finished', () => {
   const runs = [
     { points: 0, isOver: false },
     { points: 34, isOver: false },

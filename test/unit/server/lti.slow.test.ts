@@ -11,7 +11,7 @@ import { until } from '../../support/class/trial.ts';
 import { freePort } from '../../support/serve-built-app.ts';
 
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
-/** By then the first of two objectives is met: half of what there is without a medal. */
+/** At this time, one of two objectives is met, which earns half the maximum score without a medal. */
 const PART_OF_IT = 30 * 60_000;
 const SHARE = 34;
 
@@ -35,7 +35,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Where a launch has ended: number of the class and token of the seat, or status and reason. */
+/** Returns the class PIN and seat token for a successful launch, or the status and reason for a failure. */
 async function endOf(launching: Promise<Response>): Promise<readonly string[]> {
   const response = await launching;
   const place = response.headers.get('location') ?? (await response.text());
@@ -57,7 +57,7 @@ const link = (id: string) => ({
 });
 
 describe('a launch', () => {
-  it('asks the platform as OpenID Connect wants it', async () => {
+  it('redirects to the platform with a valid OpenID Connect request', async () => {
     const asked = await platform.logIn();
     const { origin, pathname, searchParams } = new URL(asked.headers.get('location') ?? '');
     expect([asked.status, origin + pathname]).toEqual([303, `${platform.url}/auth`]);
@@ -74,7 +74,7 @@ describe('a launch', () => {
     });
   });
 
-  it('gives each learner a seat of his own in the class of the link, and the same one again', async () => {
+  it("assigns each learner a persistent seat in the link's class", async () => {
     const anna = { claims: { name: 'Anna', sub: 'a' } };
     const [pin, token] = await endOf(platform.launch(anna));
     expect(await endOf(platform.launch(anna))).toEqual([pin, token]);
@@ -90,7 +90,7 @@ describe('a launch', () => {
     expect(desks.map(({ name }) => name)).toEqual(['Anna', 'Anna 2']);
   });
 
-  it('needs neither name nor e-mail: who has none gets a number and may choose a name, once', async () => {
+  it('assigns a number to an anonymous learner, who can then choose a name once', async () => {
     const own = link('nameless');
     const first = await sitDown({ claims: { ...own, sub: 'a' } });
     const [, token = ''] = await endOf(platform.launch({ claims: { ...own, sub: 'b', name: '\u202e' } }));
@@ -106,23 +106,23 @@ describe('a launch', () => {
   });
 
   it.each<[string, string, LaunchChange]>([
-    ['of an unknown platform', '403 unknownPlatform', { claims: { iss: 'https://elsewhere.test' } }],
+    ['from an unknown platform', '403 unknownPlatform', { claims: { iss: 'https://elsewhere.test' } }],
     ['for another tool', '403 wrongAudience', { claims: { aud: 'another' } }],
     ['for several tools', '403 wrongAudience', { claims: { aud: ['cluster-room-1', 'b'], azp: 'b' } }],
     ['from another deployment', '403 wrongDeployment', { claims: { [`${CLAIM}deployment_id`]: '2' } }],
-    ['signed by somebody else', '401 wrongKey', { isForged: true }],
+    ['signed with the wrong key', '401 wrongKey', { isForged: true }],
     ['that has expired', '401 old', { expires: '-2m' }],
-    ['that was not begun here', '401 old', { state: '99999999999999.abc' }],
-    ['with another nonce', '401 old', { claims: { nonce: 'another' } }],
-    ['of another kind', '400 malformed', { claims: { [`${CLAIM}message_type`]: 'LtiDeepLinkingRequest' } }],
-    ['of nobody', '400 noLearner', { claims: { sub: undefined } }],
+    ['with an unknown state', '401 old', { state: '99999999999999.abc' }],
+    ['with the wrong nonce', '401 old', { claims: { nonce: 'another' } }],
+    ['of the wrong type', '400 malformed', { claims: { [`${CLAIM}message_type`]: 'LtiDeepLinkingRequest' } }],
+    ['without a user ID', '400 noLearner', { claims: { sub: undefined } }],
     ['without a level', '404 noLevel', { claims: { [`${CLAIM}custom`]: undefined } }],
     ['with a path as level', '404 noLevel', { claims: { [`${CLAIM}custom`]: { level: '../levels' } } }],
-  ])('%s is refused', async (_, answer, change) => {
+  ])('%s is rejected', async (_, answer, change) => {
     expect((await endOf(platform.launch(change))).join(' ')).toBe(answer);
   });
 
-  it('counts once, and is no launch without a signed token', async () => {
+  it('cannot be replayed and requires a signed token', async () => {
     const asked = new URL((await platform.logIn()).headers.get('location') ?? '').searchParams;
     const token = await platform.sign(asked.get('nonce') ?? '', {});
     const state = asked.get('state') ?? '';
@@ -141,7 +141,7 @@ describe('a launch', () => {
 });
 
 describe('a grade', () => {
-  it('arrives for a run that was won without a line and left at once for a new one', async () => {
+  it('is sent for a run that was won offline and immediately restarted', async () => {
     const [, token = ''] = await endOf(platform.launch({ claims: { ...link('anew'), sub: 'learner-8' } }));
     const first = await DeskClient.open(server.url, token);
     first.close();
@@ -155,12 +155,12 @@ describe('a grade', () => {
     expect(second.desk.memory()).not.toHaveProperty('ended');
   });
 
-  it('comes from the log that the server has lived through, also when platform and server were away', async () => {
+  it('is based on the verified log and survives platform and server outages', async () => {
     const desk = await sitDown({ claims: { ...link('grade'), sub: 'learner-9' } });
     const scores = () => platform.scores.filter((score) => score.link === 'grade');
     platform.refuses = 503;
     desk.playSolution(PART_OF_IT);
-    await until(() => platform.refused > 0, 'a score that is refused');
+    await until(() => platform.refused > 0, 'a rejected score');
     platform.refuses = 0;
     await until(() => scores().length === 1, 'the same score again');
     await platform.close();

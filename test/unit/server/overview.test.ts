@@ -11,7 +11,7 @@ import { InProcessVerifier } from '../../support/class/test-server.ts';
 const level = levelCalled('06-somebody-elses-cluster');
 const SEED = 7;
 
-/** A desk that has reached an instant, after one deed. */
+/** Returns a desk that submitted one command at `commandAt` and then advanced to `now`. */
 function deskAt(now: number, deedAt: number): Desk {
   const session = createSession({ level, seed: SEED });
   const desk = new Desk(session, { orders: [], have: 0, restarts: 0 }, () => {}, Date.now);
@@ -21,7 +21,7 @@ function deskAt(now: number, deedAt: number): Desk {
   return desk;
 }
 
-/** The overview of a class with one desk, which is asked for news each time and may lie about its world. */
+/** Returns the overview for a class with one desk. Use `overrides` to make the desk report a false hash. */
 function overviewOf(current: () => Desk, lie: () => { readonly hash?: string } = () => ({})) {
   const news = () => current().news({ attempt: 1, seq: 0 });
   const settings = { levelHash: level.hash };
@@ -41,7 +41,7 @@ function overviewOf(current: () => Desk, lie: () => { readonly hash?: string } =
   return new Overview(store, verifier, new Attempts(store, verifier, console));
 }
 
-it('a desk whose page was loaded anew, and so stands a little earlier, stays confirmed', async () => {
+it('a desk remains verified after a page reload moves its time back slightly', async () => {
   let desk = deskAt(300_000, 60_000);
   const overview = overviewOf(() => desk);
   expect(await overview.desks('c')).toMatchObject([{ doubt: null, row: { now: 300_000 } }]);
@@ -52,7 +52,7 @@ it('a desk whose page was loaded anew, and so stands a little earlier, stays con
   expect(await overview.desks('c')).toMatchObject([{ doubt: null }]);
 });
 
-it('a desk that shows another world than follows from its log stays in doubt', async () => {
+it('a desk fails verification if its hash does not match its log', async () => {
   let desk = deskAt(300_000, 60_000);
   let lie = {};
   const overview = overviewOf(

@@ -53,7 +53,7 @@ describe('a withheld review', () => {
     expect(await outcomeOf(join(pin, 'Anna again'))).toBe('403 admissionLocked');
   });
 
-  it('opens after the sitting closes, but not while a candidate with extra time is working', async () => {
+  it('opens after the exam session closes, but not while a candidate with extra time is working', async () => {
     const { pin, anna, row, finish } = await startSitting({ holdReview: true });
     await finish();
     await Candidate.start(server.url, pin, 'Bert');

@@ -55,34 +55,31 @@ async function openTemporary() {
 describe.each([
   { name: 'SQLite', isThere: true, open: async () => openSqlite(':memory:') },
   { name: 'PostgreSQL', isThere: hasPostgres(), open: openTemporary },
-])('classes in $name', ({ isThere, open }) => {
+])('class store in $name', ({ isThere, open }) => {
   let store: ClassStore;
   beforeAll(async () => {
     if (isThere) store = await ClassStore.open(await open());
   });
   afterAll(() => store?.database.close());
 
-  it.runIf(isThere)('are kept whole, one for each number', async () => {
+  it.runIf(isThere)('stores a class and rejects a duplicate PIN', async () => {
     expect(await store.addClass(made)).toBe(true);
     expect(await store.addClass({ ...made, id: 'c2' })).toBe(false);
     expect(await store.classBy('pin', '123456')).toEqual(made);
   });
 
-  it.runIf(isThere)(
-    'have one seat for each name, which another browser gets when the trainer says so',
-    async () => {
-      const seat = { id: 's1', classId: 'c1', name: 'Anna', seed: 7 };
-      expect(await store.addSeat(seat, 'first', 1)).toBe(true);
-      expect(await store.addSeat({ ...seat, id: 's2', name: 'ANNA' }, 'second', 2)).toBe(false);
-      await store.askForSeat('c1', 'anna', 'second');
-      expect([...(await store.askedFor('c1'))]).toEqual(['s1']);
-      await store.giveSeat('s1');
-      expect(await store.seatBy('token', 'first')).toBeNull();
-      expect(await store.seatBy('token', 'second')).toMatchObject({ ...seat, settings });
-    },
-  );
+  it.runIf(isThere)('allows one seat per name and transfers it to another browser on approval', async () => {
+    const seat = { id: 's1', classId: 'c1', name: 'Anna', seed: 7 };
+    expect(await store.addSeat(seat, 'first', 1)).toBe(true);
+    expect(await store.addSeat({ ...seat, id: 's2', name: 'ANNA' }, 'second', 2)).toBe(false);
+    await store.askForSeat('c1', 'anna', 'second');
+    expect([...(await store.askedFor('c1'))]).toEqual(['s1']);
+    await store.giveSeat('s1');
+    expect(await store.seatBy('token', 'first')).toBeNull();
+    expect(await store.seatBy('token', 'second')).toMatchObject({ ...seat, settings });
+  });
 
-  it.runIf(isThere)('count their orders without a gap, each once', async () => {
+  it.runIf(isThere)('numbers instructor commands consecutively and ignores duplicates', async () => {
     const order = (id: string) => ({ id, to: 'all', at: null, say: id }) as const;
     expect(await store.addOrder('c1', order('a'), 10)).toBe(1);
     expect(await store.addOrder('c1', order('b'), 1_800_000_000_001)).toBe(2);
@@ -90,7 +87,7 @@ describe.each([
     expect(await store.ordersAfter('c1', 1)).toEqual([{ ...order('b'), n: 2, given: 1_800_000_000_001 }]);
   });
 
-  it.runIf(isThere)('keep logs piece by piece', async () => {
+  it.runIf(isThere)('stores logs in chunks', async () => {
     const piece = (entries: readonly LogEntry[]) => ({
       ...state,
       seat: 's1',
@@ -114,7 +111,7 @@ describe.each([
     expect(await store.pastStates('s1', 2, 2)).toEqual([]);
   });
 
-  it.runIf(isThere)('know which result of a learner his platform does not have', async () => {
+  it.runIf(isThere)('tracks results that have not been sent to the LMS', async () => {
     const lti = await LtiStore.open(store.database);
     const launched = { seat: 's1', platform: 'p', learner: 'l', lineItem: 'https://a.test/1' };
     await lti.seatLaunched(launched, { classId: 'c1', tokenHash: 'third' });
@@ -136,38 +133,41 @@ describe.each([
     expect([await lti.useNonce('old', 1), await lti.useNonce('old', 1)]).toEqual([true, true]);
   });
 
-  it.runIf(isThere)('keep what comes of an exam, each act once, and the newest run of a room', async () => {
-    const exams = new ExamStore(store.database);
-    const of = { classId: 'c1', seat: 's1' };
-    await exams.addExam('c1', heldExam, '{}');
-    expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([heldExam, '{}']);
-    await store.database.together([insertCandidate('s1', 2 ** 32 - 1, 5)]);
-    await exams.begin('s1', 1_800_000_000_000);
-    await exams.begin('s1', 1_800_000_000_001);
-    await exams.giveExtra('s1', 15);
-    expect(await exams.candidate('s1')).toMatchObject({
-      seed: 2 ** 32 - 1,
-      begunAt: 1_800_000_000_000,
-      extraMinutes: 15,
-      countsLate: false,
-    });
-    const finish = { at: 3, act: { act: 'finish' } } as const;
-    const run = (now: number) => ({ r1: { entries: [], now, hash: '' } });
-    const send = (now: number, arrived: number, isLate: boolean) =>
-      exams.add(of, { from: 0, acts: [finish], rooms: run(now) }, { arrived, isLate });
-    for (const [now, arrived] of [[1, 10] as const, [2, 20] as const]) await send(now, arrived, false);
-    await send(3, 30, true);
-    expect(await exams.acts('s1')).toEqual([{ ...finish, arrived: 10 }]);
-    expect(await exams.runs('s1')).toMatchObject([{ arrived: 20, run: { now: 2 } }, { arrived: 30 }]);
-    expect(await exams.appeal(of, { task: 't', said: 'No.' }, 1)).toBe(true);
-    expect(await exams.appeal(of, { task: 't', said: 'No!' }, 2)).toBe(false);
-    await exams.answerAppeal('s1', 't', 'Yes.');
-    expect(await exams.appeals('c1')).toEqual([{ seat: 's1', task: 't', said: 'No.', answer: 'Yes.' }]);
-    await exams.withdraw('c1', 't', 'Unclear', 3);
-    expect(await exams.withdrawn('c1')).toEqual([{ task: 't', why: 'Unclear' }]);
-  });
+  it.runIf(isThere)(
+    'stores exam data, deduplicates actions and keeps the latest run of each lab',
+    async () => {
+      const exams = new ExamStore(store.database);
+      const of = { classId: 'c1', seat: 's1' };
+      await exams.addExam('c1', heldExam, '{}');
+      expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([heldExam, '{}']);
+      await store.database.together([insertCandidate('s1', 2 ** 32 - 1, 5)]);
+      await exams.begin('s1', 1_800_000_000_000);
+      await exams.begin('s1', 1_800_000_000_001);
+      await exams.giveExtra('s1', 15);
+      expect(await exams.candidate('s1')).toMatchObject({
+        seed: 2 ** 32 - 1,
+        begunAt: 1_800_000_000_000,
+        extraMinutes: 15,
+        countsLate: false,
+      });
+      const finish = { at: 3, act: { act: 'finish' } } as const;
+      const run = (now: number) => ({ r1: { entries: [], now, hash: '' } });
+      const send = (now: number, arrived: number, isLate: boolean) =>
+        exams.add(of, { from: 0, acts: [finish], rooms: run(now) }, { arrived, isLate });
+      for (const [now, arrived] of [[1, 10] as const, [2, 20] as const]) await send(now, arrived, false);
+      await send(3, 30, true);
+      expect(await exams.acts('s1')).toEqual([{ ...finish, arrived: 10 }]);
+      expect(await exams.runs('s1')).toMatchObject([{ arrived: 20, run: { now: 2 } }, { arrived: 30 }]);
+      expect(await exams.appeal(of, { task: 't', said: 'No.' }, 1)).toBe(true);
+      expect(await exams.appeal(of, { task: 't', said: 'No!' }, 2)).toBe(false);
+      await exams.answerAppeal('s1', 't', 'Yes.');
+      expect(await exams.appeals('c1')).toEqual([{ seat: 's1', task: 't', said: 'No.', answer: 'Yes.' }]);
+      await exams.withdraw('c1', 't', 'Unclear', 3);
+      expect(await exams.withdrawn('c1')).toEqual([{ task: 't', why: 'Unclear' }]);
+    },
+  );
 
-  it.runIf(isThere)('go with all that is theirs', async () => {
+  it.runIf(isThere)('deletes a class with all its data', async () => {
     await store.removeClass('c1');
     expect(await store.classBy('id', 'c1')).toBeNull();
     expect(await (await LtiStore.open(store.database)).news()).toEqual([]);
@@ -180,16 +180,19 @@ describe.each([
     expect([await exams.acts('s1'), await exams.runs('s1'), await exams.appeals('c1')]).toEqual([[], [], []]);
   });
 
-  it.runIf(isThere)('are kept for 30 days, and exams as long as their certificates', async () => {
-    const day = 24 * 3_600_000;
-    const exam = { keptUntil: made.created + 100 * day };
-    await store.addClass(made);
-    await store.addClass({ ...made, id: 'c3', pin: '333333', settings: { ...settings, exam } });
-    await store.removeOldClasses(made.created + 29 * day);
-    expect(await store.classBy('id', 'c1')).not.toBeNull();
-    await store.removeOldClasses(made.created + 31 * day);
-    expect((await store.classes()).map(({ id }) => id)).toEqual(['c3']);
-    await store.removeOldClasses(made.created + 101 * day);
-    expect(await store.classes()).toEqual([]);
-  });
+  it.runIf(isThere)(
+    'retains classes for 30 days and exam sessions until their certificates expire',
+    async () => {
+      const day = 24 * 3_600_000;
+      const exam = { keptUntil: made.created + 100 * day };
+      await store.addClass(made);
+      await store.addClass({ ...made, id: 'c3', pin: '333333', settings: { ...settings, exam } });
+      await store.removeOldClasses(made.created + 29 * day);
+      expect(await store.classBy('id', 'c1')).not.toBeNull();
+      await store.removeOldClasses(made.created + 31 * day);
+      expect((await store.classes()).map(({ id }) => id)).toEqual(['c3']);
+      await store.removeOldClasses(made.created + 101 * day);
+      expect(await store.classes()).toEqual([]);
+    },
+  );
 });

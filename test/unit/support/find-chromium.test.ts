@@ -4,7 +4,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { findChromium } from '../../support/find-chromium.ts';
 
-describe('the browser of the tests', () => {
+describe('findChromium', () => {
   let folder: string;
   const install = (name: string) => {
     const file = join(folder, name);
@@ -23,19 +23,19 @@ describe('the browser of the tests', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('is the one that CHROME_PATH names', () => {
+  it('uses CHROME_PATH if it is set', () => {
     install('chromium');
     vi.stubEnv('CHROME_PATH', process.execPath);
     expect(findChromium('linux')).toBe(process.execPath);
   });
 
-  it('is not looked for elsewhere when CHROME_PATH names none', () => {
+  it('throws instead of searching if CHROME_PATH is invalid', () => {
     install('chromium');
     vi.stubEnv('CHROME_PATH', '/nowhere/chromium');
     expect(findChromium).toThrow('CHROME_PATH names no executable: /nowhere/chromium');
   });
 
-  it('is an installed one, the headless shell before others', () => {
+  it('prefers the headless shell to other installed browsers', () => {
     const chromium = install('chromium');
     expect(findChromium('linux')).toBe(chromium);
     const shell = install('chromium-headless-shell');
@@ -48,14 +48,14 @@ describe('the browser of the tests', () => {
     ['win32', 'LOCALAPPDATA', 'Chromium/Application/chrome.exe'],
     ['darwin', 'HOME', 'Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
     ['linux', 'PATH', 'microsoft-edge'],
-  ] as const)('is found on %s under %s', (platform, variable, program) => {
+  ] as const)('finds a browser on %s under %s', (platform, variable, program) => {
     for (const name of ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA']) vi.stubEnv(name, '');
     vi.stubEnv(variable, folder);
     const executable = install(program);
     expect(findChromium(platform)).toBe(executable);
   });
 
-  it('is asked for by the name of its package when none is there', () => {
+  it('suggests a package to install if no browser is found', () => {
     expect(() => findChromium('linux')).toThrow('apt install chromium-headless-shell');
   });
 });

@@ -8,7 +8,7 @@ import {
   parseOctets,
 } from '../../../src/ui/fields/ip-address.ts';
 
-/** Types a text key by key, as the field does it, and returns the value. */
+/** Simulates typing into the field one key at a time and returns the resulting value. */
 function type(text: string): string {
   let octets: Octets = NO_OCTETS;
   let at = 0;
@@ -26,24 +26,24 @@ function type(text: string): string {
 }
 
 describe('IP address field', () => {
-  it.each(['10.0.0.1', '192.168.100.254', '255.255.255.0', '1.2.3.4'])('takes %s as typed', (address) => {
+  it.each(['10.0.0.1', '192.168.100.254', '255.255.255.0', '1.2.3.4'])('accepts %s as typed', (address) => {
     expect(type(address)).toBe(address);
   });
 
-  it('goes on by itself after three digits', () => {
+  it('moves to the next octet after three digits', () => {
     expect(editOctet(NO_OCTETS, 0, '192').focus).toBe(1);
     expect(editOctet(NO_OCTETS, 0, '19').focus).toBeNull();
     expect(editOctet(['1', '2', '3', '19'], 3, '192').focus).toBeNull();
   });
 
-  it('spreads a pasted address from any part', () => {
+  it('distributes a pasted address across the octets', () => {
     const pasted = editOctet(['9', '9', '', ''], 2, ' 10.20.30.40 ');
     expect(joinOctets(pasted.octets)).toBe('10.20.30.40');
     expect(pasted.focus).toBe(3);
     expect(joinOctets(editOctet(['9', '', '', ''], 1, '8.7').octets)).toBe('9.8.7.');
   });
 
-  it('turns too much into 255, says so and stays', () => {
+  it('clamps an octet to 255, reports the rejected value and keeps focus', () => {
     const result = editOctet(NO_OCTETS, 0, '300');
     expect(result).toEqual({ octets: ['255', '', '', ''], focus: null, rejected: '300' });
   });
@@ -54,7 +54,7 @@ describe('IP address field', () => {
     expect(joinOctets(NO_OCTETS)).toBe('');
   });
 
-  it('knows what is complete', () => {
+  it('detects whether an address is complete', () => {
     expect(isCompleteIp('10.0.0.1')).toBe(true);
     for (const wrong of ['', '10.0.0.', '10.0.0', '10.0.0.256', '10.0.0.1.1', '10.0.0.a']) {
       expect(isCompleteIp(wrong), wrong).toBe(false);

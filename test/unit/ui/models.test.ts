@@ -6,20 +6,20 @@ import { neighbourPage, type WizardPage } from '../../../src/ui/dialog/wizard-mo
 import { addChosen, moveChosen, removeChosen } from '../../../src/ui/fields/dual-list.ts';
 import { itemForAccessKey, splitLabel } from '../../../src/ui/menu/menu-model.ts';
 
-describe('two lists', () => {
+describe('dual list box', () => {
   const all = ['a', 'b', 'c', 'd'];
 
-  it('adds in the order of the available ones, once', () => {
+  it('adds items in source order without duplicates', () => {
     expect(addChosen(['c'], all, ['d', 'a', 'c'])).toEqual(['c', 'a', 'd']);
     const same = ['a'];
     expect(addChosen(same, all, ['a'])).toBe(same);
   });
 
-  it('removes', () => {
+  it('removes items', () => {
     expect(removeChosen(['a', 'b'], ['b', 'x'])).toEqual(['a']);
   });
 
-  it('moves one or a block, and stops at the edges', () => {
+  it('moves one or more items and stops at either end', () => {
     expect(moveChosen(['a', 'b', 'c'], ['c'], -1)).toEqual(['a', 'c', 'b']);
     expect(moveChosen(['a', 'b', 'c'], ['b', 'c'], -1)).toEqual(['b', 'c', 'a']);
     expect(moveChosen(['a', 'b', 'c'], ['a', 'b'], -1)).toEqual(['a', 'b', 'c']);
@@ -32,7 +32,7 @@ describe('wizard pages', () => {
   const page = (id: string, isSkipped = false): WizardPage => ({ id, title: id, content: null, isSkipped });
   const pages = [page('a'), page('b', true), page('c')];
 
-  it('steps over skipped pages both ways and ends at the edges', () => {
+  it('bypasses skipped pages in both directions and stops at either end', () => {
     expect(neighbourPage(pages, 'a', 1)?.id).toBe('c');
     expect(neighbourPage(pages, 'c', -1)?.id).toBe('a');
     expect(neighbourPage(pages, 'c', 1)).toBeNull();
@@ -42,7 +42,7 @@ describe('wizard pages', () => {
 });
 
 describe('menus', () => {
-  it('finds items by access key, but no lines and no disabled ones', () => {
+  it('finds items by access key, ignoring separators and disabled items', () => {
     const entries = [
       { id: 'line', kind: 'separator' as const },
       { id: 'x', label: 'Off', accessKey: 'o', isDisabled: true },
@@ -52,7 +52,7 @@ describe('menus', () => {
     expect(itemForAccessKey(entries, 'z')).toBeUndefined();
   });
 
-  it('splits a label at its key', () => {
+  it('splits a label at its access key', () => {
     expect(splitLabel('Properties', 'r')).toEqual(['P', 'r', 'operties']);
     expect(splitLabel('File', undefined)).toEqual(['File', '', '']);
     expect(splitLabel('File', 'q')).toEqual(['File', '', '']);
@@ -69,7 +69,7 @@ describe('lists and trees', () => {
     { name: 'node2', size: 100 },
   ];
 
-  it('sorts texts naturally and numbers by value', () => {
+  it('sorts strings in natural order and numbers by value', () => {
     const names = (sort: Parameters<typeof sortRows>[2]) =>
       sortRows(rows, columns, sort, 'en').map((row) => row.name);
     expect(names({ column: 'name', direction: 'ascending' })).toEqual(['node2', 'NODE10']);
@@ -77,7 +77,7 @@ describe('lists and trees', () => {
     expect(names(null)).toEqual(['NODE10', 'node2']);
   });
 
-  it('walks trees', () => {
+  it('traverses trees', () => {
     const forest = [
       { id: 'a', label: 'A', children: [{ id: 'b', label: 'B', children: [{ id: 'c', label: 'C' }] }] },
     ];

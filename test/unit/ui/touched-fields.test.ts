@@ -4,27 +4,27 @@ import { type FieldTouch, isTimeToComplain } from '../../../src/ui/dialog/touche
 const text: FieldTouch = { isText: true, isFilled: false, hasFocus: false, isTouched: false };
 const list: FieldTouch = { ...text, isText: false };
 
-describe('when a wizard page says what is wrong with it', () => {
-  it('waits while a page is as it came up', () => {
+describe('wizard validation message', () => {
+  it('is hidden while the page is untouched', () => {
     expect(isTimeToComplain([{ ...text, hasFocus: true }])).toBe(false);
     expect(isTimeToComplain([{ ...text, isFilled: true, hasFocus: true }])).toBe(false);
     expect(isTimeToComplain([list])).toBe(false);
   });
 
-  it('says it when a field was left or a list was used', () => {
+  it('appears after a field loses focus or a list is used', () => {
     expect(isTimeToComplain([{ ...text, isTouched: true }])).toBe(true);
     expect(isTimeToComplain([{ ...text, isTouched: true, hasFocus: true }])).toBe(true);
     expect(isTimeToComplain([{ ...list, isTouched: true }])).toBe(true);
   });
 
-  it('waits for fields that nobody has come to yet', () => {
+  it('is hidden until all empty fields have been visited', () => {
     const name = { ...text, isTouched: true };
     expect(isTimeToComplain([name, { ...text, hasFocus: true }])).toBe(false);
     expect(isTimeToComplain([name, text])).toBe(false);
     expect(isTimeToComplain([name, { ...text, isFilled: true }, list])).toBe(true);
   });
 
-  it('says it at once where there is nothing to fill in', () => {
+  it('appears immediately if the page has no fields', () => {
     expect(isTimeToComplain([])).toBe(true);
   });
 });

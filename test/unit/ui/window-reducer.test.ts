@@ -24,7 +24,7 @@ function rectOf(state: WindowsState, id: string) {
 }
 
 describe('window manager', () => {
-  it('opens on top, cascaded, and only once', () => {
+  it('opens windows on top, cascades them and does not open duplicates', () => {
     const state = run(open('a'), open('b'), open('a'));
     expect(state.opened).toEqual(['a', 'b']);
     expect(state.stack.map((entry) => entry.id)).toEqual(['b', 'a']);
@@ -32,21 +32,21 @@ describe('window manager', () => {
     expect(rectOf(state, 'a')).not.toEqual(rectOf(state, 'b'));
   });
 
-  it('makes the next lower window active when one is closed or minimised', () => {
+  it('activates the next window when one is closed or minimized', () => {
     expect(run(open('a'), open('b'), { type: 'close', id: 'b' }).activeId).toBe('a');
     const minimised = run(open('a'), open('b'), { type: 'minimise', id: 'b' });
     expect(minimised.activeId).toBe('a');
     expect(run(open('a'), { type: 'minimise', id: 'a' }).activeId).toBeNull();
   });
 
-  it('brings a minimised window back as it was', () => {
+  it('restores a minimized window to its previous mode', () => {
     const maximised = run(open('a'), { type: 'toggle-maximise', id: 'a' }, { type: 'minimise', id: 'a' });
     expect(reduceWindows(maximised, { type: 'activate', id: 'a' }).stack[0]?.mode).toBe('maximised');
     const restored = reduceWindows(maximised, { type: 'toggle-maximise', id: 'a' });
     expect(restored.stack[0]?.mode).toBe('normal');
   });
 
-  it('does not move or resize a maximised window', () => {
+  it('does not move or resize a maximized window', () => {
     const state = run(open('a'), { type: 'toggle-maximise', id: 'a' });
     const moved = reduceWindows(state, { type: 'move', id: 'a', dx: 50, dy: 50 });
     expect(rectOf(moved, 'a')).toEqual(rectOf(state, 'a'));
@@ -84,7 +84,7 @@ describe('window manager', () => {
     expect(drag(at(-200, 0), 'right', null, -300)).toEqual({ x: -200, y: 0, width: 264, height: 300 });
   });
 
-  it('cycles through what is shown, in the order of opening', () => {
+  it('cycles through visible windows in the order in which they were opened', () => {
     const state = run(open('a'), open('b'), open('c'), { type: 'minimise', id: 'b' });
     const next = reduceWindows(state, { type: 'cycle', step: 1 });
     expect(next.activeId).toBe('a');
@@ -100,7 +100,7 @@ describe('window manager', () => {
     expect(reduceWindows(state, { type: 'activate', id: 'gone' })).toBe(state);
   });
 
-  it('keeps, whatever happens, title bars in reach and the active window shown and topmost', () => {
+  it('always keeps title bars reachable and the active window visible and on top', () => {
     const id = fc.constantFrom('a', 'b', 'c');
     const way = fc.integer({ min: -3000, max: 3000 });
     const edges = fc.record({

@@ -16,7 +16,7 @@ import { afterSetup } from '../../../support/after-setup.ts';
 import { nodeIn } from '../cluster-administrator/built.ts';
 
 describe('Backup', () => {
-  it('is in System Tools below Accessories, and at the prompt (A-4)', () => {
+  it('opens from Accessories > System Tools and from the command prompt (A-4)', () => {
     expect(startFolders(['backup']).map(({ folder }) => folder)).toEqual(['systemTools']);
     const run = afterSetup();
     expect(runLine(run.world, homeOf('NODE1'), 'ntbackup').effect).toBe('openBackup');
@@ -25,7 +25,7 @@ describe('Backup', () => {
     );
   });
 
-  it('ends in one command, onto a tape or into a file', () => {
+  it('builds a command that backs up to tape or to a file', () => {
     expect(backUpCommand('NODE1', 'asr', firstDestination)).toEqual({
       type: 'backUpNode',
       node: 'NODE1',
@@ -37,7 +37,7 @@ describe('Backup', () => {
     expect(backUpCommand('NODE1', 'asr', { mediaType: 'file', path: '' }).media).toBe(' ');
   });
 
-  it('lists the newest backup first; floppies and recovery sets are told apart', () => {
+  it('lists the newest backup first and distinguishes floppy disks from ASR backup sets', () => {
     const run = afterSetup();
     for (const kind of ['asr', 'systemState', 'asr'] as const) {
       run.do({ type: 'backUpNode', node: 'NODE1', kind, media: 'Tape' });
@@ -51,14 +51,14 @@ describe('Backup', () => {
   });
 });
 
-describe('Setup in text mode', () => {
+describe('text-mode Setup', () => {
   const at = (page: SetupState['page'], more: Partial<SetupState> = {}): SetupState => ({
     ...beforeSetup,
     page,
     ...more,
   });
 
-  it('goes from the CD by F2 to the floppy, the medium and the work, and back by F3', () => {
+  it('starts ASR with F2, prompts for the floppy disk and media, and goes back with F3', () => {
     expect(pressKey(beforeSetup, 'enter')).toEqual(at('welcome'));
     expect(pressKey(at('welcome'), 'f2')).toEqual(at('floppy'));
     expect(pressKey(at('floppy'), 'enter')).toBeNull();
@@ -72,7 +72,7 @@ describe('Setup in text mode', () => {
     expect(pressKey(at('install'), 'enter')).toBe('begin');
   });
 
-  it('knows no other keys on a page than its bottom line names', () => {
+  it("accepts only the keys listed in each page's status line", () => {
     expect(pressKey(beforeSetup, 'f2')).toBeNull();
     for (const [page, keys] of Object.entries(keysOf))
       for (const key of keys)

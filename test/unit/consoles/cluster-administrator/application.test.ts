@@ -22,7 +22,7 @@ import { clusterRun, groupIn, queryOf } from './built.ts';
 const { world } = clusterRun();
 const opened = newApplication(world, '').fields;
 const named = (name: string, fields = opened) => ({ ...fields, ...changeGroup(fields, { name }) });
-/** Everything filled in so that Finish makes a virtual server with a service. */
+/** Valid input for creating a virtual server with a Generic Service resource. */
 const filled: ApplicationFields = {
   ...named('PRINT'),
   ...withNetwork(world, { address: '10.1.0.40' }),
@@ -40,7 +40,7 @@ const refusalOn = (page: ApplicationPage, fields: Partial<ApplicationFields>, at
     ?.reason ?? null;
 
 describe('Cluster Application wizard (U-25)', () => {
-  it('has the pages that the choices need', () => {
+  it('shows the pages that the selected options require', () => {
     const head = ['welcome', 'server'];
     const server = ['resourceGroup', 'groupName', 'access', 'advanced'];
     const resource = ['type', 'resourceName', 'dependencies'];
@@ -69,7 +69,7 @@ describe('Cluster Application wizard (U-25)', () => {
     ]);
   });
 
-  it('lets every page pass once it is right, and as long as a later one is empty', () => {
+  it('accepts a valid page even if later pages are empty', () => {
     for (const page of applicationPages(filled)) expect([page, refusalOn(page, {})]).toEqual([page, null]);
     for (const page of ['welcome', 'server', 'resourceGroup'] as const)
       expect(pageRefusal(applicationSpec, { page, fields: opened }, 'completing', queryOf(world))).toBeNull();
@@ -139,7 +139,7 @@ describe('Cluster Application wizard (U-25)', () => {
     expect(refusalOn(before, fields)).toBeNull();
   });
 
-  it('keeps what was said of each group, whichever is chosen in between', () => {
+  it("retains each group's settings when the selected group changes", () => {
     const typed = reduceWizard(newApplication(world, ''), {
       type: 'change',
       fields: changeGroup(opened, { name: 'PRINT', failoverThreshold: 2 }),
@@ -154,7 +154,7 @@ describe('Cluster Application wizard (U-25)', () => {
     expect(chosenGroup(renamed).name).toBe('POST');
   });
 
-  it('names the resources after the group until they get names of their own, and offers them as dependencies (R-21)', () => {
+  it('derives default resource names from the group and offers the resources as dependencies (R-21)', () => {
     expect(partNames(filled)).toEqual({ ip: 'PRINT IP Address', name: 'PRINT Network Name' });
     const own = { ...filled, ip: { ...filled.ip, resource: 'IP (PRINT)' } };
     expect(partNames(own).ip).toBe('IP (PRINT)');
@@ -169,7 +169,7 @@ describe('Cluster Application wizard (U-25)', () => {
     expect(applicationDependencies(world, existing)).toContain('Cluster Name');
   });
 
-  it('takes the network in whose subnet the address lies, and a network its mask', () => {
+  it('selects the network from the address, and the subnet mask from the network', () => {
     expect(withNetwork(world, { address: '10.1.0.40' })).toEqual({
       address: '10.1.0.40',
       network: 'Public',
@@ -180,7 +180,7 @@ describe('Cluster Application wizard (U-25)', () => {
     expect(withNetwork(world, { enableNetbios: false })).toEqual({ enableNetbios: false });
   });
 
-  it('ends in one command that says of a group only what was changed', () => {
+  it('builds a single command that includes only the changed group settings', () => {
     const changed = {
       ...filled,
       ...changeGroup(filled, { failback: { kind: 'immediate' }, preferredOwners: ['NODE1'] }),
@@ -199,7 +199,7 @@ describe('Cluster Application wizard (U-25)', () => {
     });
   });
 
-  it('opens on a virtual server to use it, on another group to make it one (U-8 to U-10)', () => {
+  it('preselects an existing virtual server or group when opened from its menu (U-8 to U-10)', () => {
     expect(newApplication(world, 'Cluster Group').fields).toMatchObject({
       server: 'existing',
       existingServer: 'Cluster Group',

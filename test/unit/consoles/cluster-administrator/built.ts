@@ -18,7 +18,10 @@ function runFrom(name: string, build: () => Run): Run {
   return run;
 }
 
-/** Two servers with Windows, addresses, disks and the account: all that the wizard asks for. */
+/**
+ * Returns a run with two servers that are ready for clustering: addresses, disks and the service account are
+ * configured.
+ */
 export function readyRun(): Run {
   return runFrom('ready', () => {
     const run = new Run(twoNodeRoom());
@@ -29,7 +32,7 @@ export function readyRun(): Run {
   });
 }
 
-/** The cluster of both nodes, without groups of its own. */
+/** Returns a run with a two-node cluster that has only the default groups. */
 export function clusterRun(): Run {
   return runFrom('cluster', () => {
     const run = readyRun();
@@ -38,26 +41,23 @@ export function clusterRun(): Run {
   });
 }
 
-/** The engine's answer for one world. */
+/** Returns a function that checks a command against `world` without executing it. */
 export function queryOf(world: World) {
   return (command: Command) => queryCommand(world, command);
 }
 
-/** The computer with this name. */
 export function nodeIn(world: World, name: string) {
   const found = Object.values(world.entities.node).find((node) => node.name === name);
   if (found === undefined) throw new Error(`There is no ${name}.`);
   return found;
 }
 
-/** The group with this name. */
 export function groupIn(world: World, name: string) {
   const found = Object.values(world.entities.group).find((group) => group.name === name);
   if (found === undefined) throw new Error(`There is no group ${name}.`);
   return found;
 }
 
-/** The resource with this name. */
 export function resourceIn(world: World, name: string) {
   const found = Object.values(world.entities.resource).find((resource) => resource.name === name);
   if (found === undefined) throw new Error(`There is no resource ${name}.`);

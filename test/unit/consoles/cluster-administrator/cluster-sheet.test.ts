@@ -24,8 +24,8 @@ function draftOf(world: Parameters<typeof clusterDraft>[0]) {
   return draft;
 }
 
-describe('the property sheet of the cluster', () => {
-  it('opens as the cluster is, and changes nothing by itself', () => {
+describe('cluster property sheet', () => {
+  it('shows the current settings and sends no commands if they are unchanged', () => {
     const { world } = clusterRun();
     const draft = draftOf(world);
     expect(draft).toMatchObject({ name: 'MAILCLUS', quorum: 'Disk Q:' });
@@ -33,7 +33,7 @@ describe('the property sheet of the cluster', () => {
     expect(clusterCommands(world, draft)).toEqual([]);
   });
 
-  it('sets quorum, order of networks and name by commands that the engine takes', () => {
+  it('changes the quorum resource, network priority and cluster name', () => {
     const run = clusterRun();
     const draft = draftOf(run.world);
     const commands = clusterCommands(run.world, {
@@ -53,12 +53,12 @@ describe('the property sheet of the cluster', () => {
     });
   });
 
-  it('offers as quorum only what the engine could take', () => {
+  it('offers only eligible quorum resources', () => {
     const { world } = clusterRun();
     expect(quorumCandidates(world, queryOf(world)).map(({ name }) => name)).toEqual(['Disk Q:', 'Disk S:']);
   });
 
-  it('moves a network among those for internal use only', () => {
+  it('reorders only the networks that are enabled for internal communication', () => {
     const { world } = clusterRun();
     expect(internalNetworks(world, draftOf(world))).toEqual(draftOf(world).networks);
     const all = ['A', 'x', 'B', 'C'];
@@ -70,11 +70,11 @@ describe('the property sheet of the cluster', () => {
   });
 });
 
-describe('what the menus got', () => {
+describe('cluster menus and resource types', () => {
   const ids = (items: ReturnType<typeof objectMenu>) =>
     items.flatMap((item) => (item.kind === 'line' ? [] : [item.id]));
 
-  it('has Rename and Configure Application where the product has them (U-8 to U-11)', () => {
+  it('offer Rename and Configure Application on the same objects as the real console (U-8 to U-11)', () => {
     const { world } = builtRun();
     const query = queryOf(world);
     expect(ids(objectMenu(world, { kind: 'cluster' }, query))).toEqual([
@@ -102,7 +102,7 @@ describe('what the menus got', () => {
     });
   });
 
-  it('says where a type is installed', () => {
+  it('list the nodes on which a resource type is installed', () => {
     const { world } = clusterRun();
     expect(resourceTypeNamed(world, 'Physical Disk')?.nodes).toEqual(['NODE1', 'NODE2']);
     expect(resourceTypeNamed(world, 'Microsoft Exchange System Attendant')).toBeUndefined();
@@ -113,8 +113,8 @@ describe('what the menus got', () => {
   });
 });
 
-describe('a connection by the name of the cluster', () => {
-  it('holds while the name is online, wherever that is', () => {
+describe('connection by cluster name', () => {
+  it('works whenever the Cluster Name resource is online on any node', () => {
     const run = clusterRun();
     const attempt = connect(run.world, nodeIn(run.world, 'NODE2'), 'mailclus');
     if (!attempt.ok) throw new Error(attempt.problem);

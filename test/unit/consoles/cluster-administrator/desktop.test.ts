@@ -9,8 +9,8 @@ import { Run } from '../../../support/run.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 import { readyRun } from './built.ts';
 
-describe('the screen of a server', () => {
-  it('follows power, boot and shutdown', () => {
+describe('server screen', () => {
+  it('reflects power, startup and shutdown', () => {
     const run = new Run(twoNodeRoom());
     const state = () => screenState(run.world, 'NODE1');
     expect(state()).toBe('noPower');
@@ -27,11 +27,11 @@ describe('the screen of a server', () => {
   });
 });
 
-describe('the Start menu', () => {
+describe('Start menu', () => {
   const outline = (tools: readonly ConsoleId[]) =>
     startFolders(tools).map(({ folder, ids }) => [folder, ids]);
 
-  it('holds what the level allows, in folders', () => {
+  it("groups the level's consoles into folders", () => {
     expect(
       outline([
         'exchange-setup',
@@ -49,13 +49,13 @@ describe('the Start menu', () => {
     ]);
   });
 
-  it('has no empty folder', () => {
+  it('omits empty folders', () => {
     expect(outline(['event-viewer'])).toEqual([['administrativeTools', ['event-viewer']]]);
   });
 });
 
-describe('drawing a console again', () => {
-  it('is not worth it when only time has passed', () => {
+describe('console re-rendering', () => {
+  it('is skipped if only the time has changed', () => {
     const run = readyRun();
     run.wait(minutes(1));
     const before = run.world;
@@ -66,7 +66,7 @@ describe('drawing a console again', () => {
     expect(looksDifferent(before, run.world)).toBe(true);
   });
 
-  it('is worth it while a job makes progress', () => {
+  it('is required while a job is in progress', () => {
     const run = readyRun();
     run.do({ type: 'formatVolume', node: 'NODE1', disk: 2, fileSystem: 'NTFS', label: 'New', letter: 'S' });
     const before = run.world;

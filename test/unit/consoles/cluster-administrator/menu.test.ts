@@ -12,7 +12,7 @@ import {
 import { renameCommand } from '../../../../src/consoles/cluster-administrator/model/rename.ts';
 import { clusterRun, groupIn, nodeIn, queryOf, resourceIn } from './built.ts';
 
-/** Ids of the actions that can be chosen, submenus with their path. */
+/** Returns the IDs of enabled actions. Submenu items are prefixed with their path. */
 function available(items: readonly ModelItem[], path = ''): string[] {
   return items.flatMap((item) => {
     if (item.kind === 'line') return [];
@@ -23,11 +23,11 @@ function available(items: readonly ModelItem[], path = ''): string[] {
 
 const menu = (world: World, object: ClusterObject) => objectMenu(world, object, queryOf(world));
 
-describe('greying of menus (U-16)', () => {
+describe('menu command availability (U-16)', () => {
   const run = clusterRun();
   const { world } = run;
 
-  it('offers an online resource what fits its state', () => {
+  it('enables only the commands that apply to an online resource', () => {
     const disk: ClusterObject = { kind: 'resource', id: resourceIn(world, 'Disk S:').id };
     const ids = available(menu(world, disk));
     expect(ids).toContain('takeOffline');
@@ -36,7 +36,7 @@ describe('greying of menus (U-16)', () => {
     expect(ids).toContain(`changeGroup/group:${groupIn(world, 'Cluster Group').id}`);
   });
 
-  it('offers Pause to an Up node, Resume to a paused one', () => {
+  it('enables Pause Node for a node that is Up and Resume Node for a paused node', () => {
     const node: ClusterObject = { kind: 'node', id: nodeIn(world, 'NODE2').id };
     expect(available(menu(world, node))).toEqual(['pauseNode', 'stopService', 'properties']);
     const paused = clusterRun();
@@ -50,7 +50,7 @@ describe('greying of menus (U-16)', () => {
     expect(stopped).not.toContain('stopService');
   });
 
-  it('moves a group only to other nodes, and not to a paused one', () => {
+  it('excludes the current owner and paused nodes from Move Group', () => {
     const group: ClusterObject = { kind: 'group', id: groupIn(world, 'Disk Group 1').id };
     expect(available(menu(world, group))).toEqual([
       'takeOffline',
@@ -66,7 +66,7 @@ describe('greying of menus (U-16)', () => {
     expect(available(menu(paused.world, group)).filter((id) => id.startsWith('moveGroup'))).toEqual([]);
   });
 
-  it('says why an item is grey', () => {
+  it('explains why a command is disabled', () => {
     const group: ClusterObject = { kind: 'group', id: groupIn(world, 'Cluster Group').id };
     const remove = menu(world, group).find((item) => item.kind === 'action' && item.id === 'delete');
     expect(remove?.kind === 'action' && !remove.verdict.ok ? remove.verdict.reason : null).toBe(
@@ -75,8 +75,8 @@ describe('greying of menus (U-16)', () => {
   });
 });
 
-describe('the File menu', () => {
-  it('has New and Configure Application whatever is selected, and nothing twice', () => {
+describe('File menu', () => {
+  it('includes New and Configure Application for every selection, without duplicates', () => {
     const { world } = clusterRun();
     const objects: readonly ClusterObject[] = [
       { kind: 'cluster' },
@@ -97,10 +97,10 @@ describe('the File menu', () => {
   });
 });
 
-describe('questions before a command', () => {
+describe('confirmation prompt', () => {
   const { world } = clusterRun();
 
-  it('names the dependents that go offline too (R-23)', () => {
+  it('lists the dependent resources that will also go offline (R-23)', () => {
     const address = resourceIn(world, 'Cluster IP Address');
     expect(dependentsOf(world, address).map((row) => row.name)).toEqual(['Cluster Name']);
     const item = menu(world, { kind: 'resource', id: address.id }).find(
@@ -114,7 +114,7 @@ describe('questions before a command', () => {
     });
   });
 
-  it('asks nothing when nothing else is hit', () => {
+  it('is skipped if no other resource is affected', () => {
     const item = menu(world, { kind: 'resource', id: resourceIn(world, 'Disk S:').id }).find(
       (each) => each.kind === 'action' && each.id === 'takeOffline',
     );
@@ -128,7 +128,7 @@ describe('dragging and renaming', () => {
   const { world } = clusterRun();
   const group: ClusterObject = { kind: 'group', id: groupIn(world, 'Disk Group 1').id };
 
-  it('turns a group dropped on a node into a move', () => {
+  it('moves a group that is dropped on a node', () => {
     const node: ClusterObject = { kind: 'node', id: nodeIn(world, 'NODE2').id };
     expect(dropAction(world, group, node)?.command).toEqual({
       type: 'moveGroup',
@@ -139,7 +139,7 @@ describe('dragging and renaming', () => {
     expect(dropAction(world, node, node)).toBeNull();
   });
 
-  it('turns a resource dropped on a group into a change of its group, after the question of the menu', () => {
+  it('prompts to change the group of a resource that is dropped on another group', () => {
     const disk = resourceIn(world, 'Disk S:');
     const target: ClusterObject = { kind: 'group', id: groupIn(world, 'Cluster Group').id };
     const dropped = dropAction(world, { kind: 'resource', id: disk.id }, target);
@@ -151,7 +151,7 @@ describe('dragging and renaming', () => {
     expect(dropped?.question?.key).toBe('changeGroup');
   });
 
-  it('renames groups, resources and networks, nothing else', () => {
+  it('allows renaming a group but not a node', () => {
     expect(renameCommand(world, group, 'EVS1')).toEqual({
       type: 'renameGroup',
       group: 'Disk Group 1',

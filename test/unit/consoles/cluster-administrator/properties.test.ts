@@ -24,12 +24,12 @@ describe('property sheets', () => {
   const group = groupIn(run.world, 'Disk Group 1');
   const resource = resourceIn(run.world, 'Disk S:');
 
-  it('send nothing when nothing was changed', () => {
+  it('send no commands if nothing changed', () => {
     expect(groupCommands(run.world, group, groupDraft(run.world, group))).toEqual([]);
     expect(resourceCommands(run.world, resource, resourceDraft(run.world, resource))).toEqual([]);
   });
 
-  it('send only what was changed, the new name last', () => {
+  it('send only changed properties, and rename last', () => {
     const draft = { ...groupDraft(run.world, group), name: 'EVS1', failoverThreshold: 3 };
     expect(groupCommands(run.world, group, draft)).toEqual([
       { type: 'setGroupProperties', group: 'Disk Group 1', failoverThreshold: 3 },
@@ -37,7 +37,7 @@ describe('property sheets', () => {
     ]);
   });
 
-  it('speak in seconds where the product does', () => {
+  it('use seconds wherever the real console does', () => {
     const draft = resourceDraft(run.world, resource);
     expect([draft.restartThreshold, draft.restartPeriodS, draft.pendingTimeoutS]).toEqual([3, 900, 180]);
     const changed = { ...draft, pendingTimeoutS: 60, restartAction: 'restart' as const };
@@ -51,7 +51,7 @@ describe('property sheets', () => {
     ]);
   });
 
-  it('send one command for each root key, none twice (R-59)', () => {
+  it('send one command for each added or removed root registry key (R-59)', () => {
     const key = 'Software\\Vendor\\App';
     const draft = resourceDraft(run.world, resource);
     const one = { ...resource, checkpoints: [key] };
@@ -68,7 +68,7 @@ describe('property sheets', () => {
     ]);
   });
 
-  it('take a root key once, however it is spelled (R-59)', () => {
+  it('deduplicate root registry keys case-insensitively (R-59)', () => {
     const keys = ['Software\\A', 'Software\\B'];
     expect(withRootKey(keys, '', 'Software\\C')).toEqual([...keys, 'Software\\C']);
     expect(withRootKey(keys, '', 'software\\a')).toEqual(['Software\\B', 'software\\a']);
@@ -78,7 +78,7 @@ describe('property sheets', () => {
     expect(resourceCommands(run.world, { ...resource, checkpoints: ['Software\\A'] }, draft)).toEqual([]);
   });
 
-  it('of a resource type send what was changed (R-31, R-32)', () => {
+  it('send only the changed properties of a resource type (R-31, R-32)', () => {
     const type = resourceTypeNamed(run.world, 'Physical Disk');
     if (type === undefined) throw new Error('no such type');
     const draft = resourceTypeDraft(type);
@@ -94,7 +94,7 @@ describe('property sheets', () => {
     ]);
   });
 
-  it('of a network have its description (U-34)', () => {
+  it("update a network's description (U-34)", () => {
     const before = networkNamed(run.world, 'Public');
     if (before === undefined) throw new Error('no such network');
     expect(networkCommands(before, networkDraft(before))).toEqual([]);
@@ -107,7 +107,7 @@ describe('property sheets', () => {
     expect(after).toEqual({ ...before, description: 'Mail users' });
   });
 
-  it('are carried out by the engine', () => {
+  it('produce commands that the engine applies', () => {
     const draft = {
       ...groupDraft(run.world, group),
       description: 'Mail',

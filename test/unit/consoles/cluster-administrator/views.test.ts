@@ -25,8 +25,8 @@ function outline(row: TreeRow): unknown[] {
   return row.children.length === 0 ? [label] : [label, row.children.map(outline)];
 }
 
-describe('the tree (U-1 to U-6)', () => {
-  it('shows groups, resources, configuration and each node with what it owns now', () => {
+describe('console tree (U-1 to U-6)', () => {
+  it("shows groups, resources, configuration and each node's active groups", () => {
     const root = clusterTree(world);
     if (root === null) throw new Error('There is no tree.');
     const nodeFolders = (groups: string[]) => [
@@ -49,7 +49,7 @@ describe('the tree (U-1 to U-6)', () => {
     ]);
   });
 
-  it('has a key of its own for a group under its node', () => {
+  it('uses a separate key for a group that is listed under its owner node', () => {
     const root = clusterTree(world);
     const group = groupIn(world, 'Cluster Group');
     const under = root === null ? null : findRow(root, `${nodeIn(world, 'NODE1').id}/${group.id}`);
@@ -67,8 +67,8 @@ describe('the tree (U-1 to U-6)', () => {
   });
 });
 
-describe('the list', () => {
-  it('shows the resources of a group with state, owner and type', () => {
+describe('details pane', () => {
+  it('shows the state, owner and type of each resource in a group', () => {
     const list = clusterList(world, { kind: 'group', id: groupIn(world, 'Cluster Group').id });
     expect(list.columns).toEqual(['name', 'state', 'owner', 'resourceType', 'description']);
     expect(
@@ -96,7 +96,7 @@ describe('the list', () => {
     ]);
   });
 
-  it('marks a dead node with a cross and its interfaces as unavailable (U-7)', () => {
+  it('marks a failed node as down and its interfaces as unavailable (U-7)', () => {
     const later = clusterRun();
     later.do({ type: 'holdPowerButton', device: 'NODE2' });
     later.wait(minutes(1));
@@ -111,10 +111,10 @@ describe('the list', () => {
   });
 });
 
-describe('the connection', () => {
+describe('cluster connection', () => {
   const from = nodeIn(world, 'NODE2');
 
-  it('is opened by a period, by a node and by the cluster, whatever the case', () => {
+  it('accepts a period, a node name or the cluster name, ignoring case', () => {
     expect(connect(world, from, '.')).toEqual({ ok: true, connection: { kind: 'node', node: from.id } });
     expect(connect(world, from, ' node1 ')).toEqual({
       ok: true,
@@ -125,7 +125,7 @@ describe('the connection', () => {
     expect(knownTargets(world)).toEqual(['.', 'MAILCLUS', 'NODE1', 'NODE2']);
   });
 
-  it('goes by the name on the network: the old one until Cluster Name is online anew (R-28)', () => {
+  it('uses the old name after a rename until Cluster Name is brought online again (R-28)', () => {
     const renamed = clusterRun();
     renamed.do({ type: 'renameCluster', name: 'POST' });
     expect(connect(renamed.world, from, 'POST')).toEqual({ ok: false, problem: 'noSuchCluster' });
@@ -140,7 +140,7 @@ describe('the connection', () => {
     expect(knownTargets(renamed.world)).toContain('POST');
   });
 
-  it('is lost with the node that it goes to, and comes back by the cluster name', () => {
+  it('is lost when the target node fails, but can be reopened by cluster name', () => {
     const later = clusterRun();
     const toNode1 = { kind: 'node', node: nodeIn(later.world, 'NODE1').id } as const;
     expect(connectionProblem(later.world, nodeIn(later.world, 'NODE2'), toNode1)).toBeNull();
@@ -151,7 +151,7 @@ describe('the connection', () => {
     expect(connectionProblem(later.world, nodeIn(later.world, 'NODE2'), { kind: 'cluster' })).toBeNull();
   });
 
-  it('is lost when only the Cluster service stops', () => {
+  it('is lost when the Cluster service stops on a running node', () => {
     const later = clusterRun();
     later.do({ type: 'stopClusterService', node: 'NODE2' });
     later.wait(minutes(1));

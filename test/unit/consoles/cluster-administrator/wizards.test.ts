@@ -60,8 +60,8 @@ const filled: NewClusterFields = {
   minimum: false,
 };
 
-describe('a wizard', () => {
-  it('keeps what was typed when a page is turned', () => {
+describe('wizard state', () => {
+  it('retains input when the page changes', () => {
     const typed = reduceWizard(newCluster(ready.world, 'NODE1'), {
       type: 'change',
       fields: { cluster: 'MAIL' },
@@ -76,13 +76,13 @@ describe('New Server Cluster (U-21)', () => {
     pageRefusal(newClusterSpec, { page, fields: { ...filled, ...fields } }, 'proposed', queryOf(world))
       ?.reason ?? null;
 
-  it('lets every page pass once it is right', () => {
+  it('accepts every page with valid input', () => {
     for (const page of ['name', 'computer', 'analyzing', 'address', 'account', 'proposed'] as const) {
       expect(refusalOn(page, {})).toBeNull();
     }
   });
 
-  it('does not mind on a page what belongs to a later one', () => {
+  it('ignores errors that belong to a later page', () => {
     const blank = { address: '', account: '', password: '' };
     expect(refusalOn('name', blank)).toBeNull();
     expect(refusalOn('analyzing', blank)).toBeNull();
@@ -90,7 +90,7 @@ describe('New Server Cluster (U-21)', () => {
     expect(refusalOn('address', { account: '', password: '' })).toBeNull();
   });
 
-  it('stops on the page where it can be put right', () => {
+  it('reports each error on the page where it can be corrected', () => {
     expect(refusalOn('name', { cluster: '' })).toBe('name.empty');
     expect(refusalOn('name', { cluster: 'NODE2' })).toBe('cluster.nameTaken');
     expect(refusalOn('computer', { node: 'NODE9' })).toBe('node.unknown');
@@ -99,7 +99,7 @@ describe('New Server Cluster (U-21)', () => {
     expect(refusalOn('computer', {}, cluster.world)).toBe('cluster.exists');
   });
 
-  it('ends in exactly the command that the engine carries out', () => {
+  it('builds a command that creates the cluster and reports its progress', () => {
     const run = readyRun();
     run.do(newClusterCommand(filled));
     const id = newestJob(run.world, 'createCluster', 'NODE1');
@@ -121,7 +121,7 @@ describe('New Server Cluster (U-21)', () => {
 });
 
 describe('Quorum... and Advanced... (Q-1, Q-3, Q-7, C-1)', () => {
-  /** Names of groups, and the type of the quorum, of a cluster made this way. */
+  /** Creates a cluster with these options and returns the names of its groups and quorum resource. */
   const made = (fields: Partial<NewClusterFields>) => {
     const run = readyRun();
     run.do(newClusterCommand({ ...filled, ...fields }));
@@ -135,14 +135,14 @@ describe('Quorum... and Advanced... (Q-1, Q-3, Q-7, C-1)', () => {
   };
   const allGroups = ['Cluster Group', 'Disk Group 1'];
 
-  it('takes the disk that is chosen, or none', () => {
+  it('uses the selected quorum disk or quorum type', () => {
     expect(made({})).toEqual({ quorum: 'Disk Q:', groups: allGroups });
     expect(made({ quorumDisk: 'S' })).toEqual({ quorum: 'Disk S:', groups: allGroups });
     expect(made({ quorumDisk: 'Local Quorum' }).quorum).toBe('Local Quorum');
     expect(made({ quorumDisk: 'Majority Node Set' }).quorum).toBe('Majority Node Set');
   });
 
-  it('leaves the storage alone in a minimum configuration, but for a disk that is chosen', () => {
+  it('ignores storage in a minimum configuration, except for a selected quorum disk', () => {
     expect(made({ minimum: true })).toEqual({ quorum: 'Local Quorum', groups: ['Cluster Group'] });
     expect(made({ minimum: true, quorumDisk: 'Q' })).toEqual({
       quorum: 'Disk Q:',
@@ -157,7 +157,7 @@ describe('Quorum... and Advanced... (Q-1, Q-3, Q-7, C-1)', () => {
     expect(storage({})).toContain('quorum.found');
   });
 
-  it('says beforehand what becomes the quorum', () => {
+  it('previews the quorum resource', () => {
     const proposed = (fields: Partial<NewClusterFields>, world: World = ready.world) =>
       proposedQuorum(world, { nodes: ['NODE1'], ...filled, ...fields });
     expect(proposed({})).toBe('Q');
@@ -172,7 +172,7 @@ describe('Quorum... and Advanced... (Q-1, Q-3, Q-7, C-1)', () => {
 describe('Analyzing Configuration', () => {
   const tasks = analyseConfiguration(ready.world, { kind: 'create', nodes: ['NODE1'], ...filled });
 
-  it('reveals finding after finding', () => {
+  it('reveals findings one at a time', () => {
     const total = findingCount(tasks);
     const statuses = (done: number) => runningTasks(tasks, done).map((task) => task.status);
     expect(total).toBeGreaterThan(8);
@@ -185,7 +185,7 @@ describe('Analyzing Configuration', () => {
     expect(statuses(total)).toEqual(tasks.map((task) => task.status));
   });
 
-  it('warns of the second server that has the disks open (L-41)', () => {
+  it('warns that a second server is accessing the shared disks (L-41)', () => {
     expect(worstOf(tasks)).toBe('warning');
     expect(analysisBlocks(tasks)).toBe(false);
   });
@@ -197,14 +197,14 @@ describe('Add Nodes (U-22)', () => {
   run.wait(minutes(5));
   const query = queryOf(run.world);
 
-  it('takes a computer into the list only when it can be a node', () => {
+  it('adds a computer to the list only if it can join the cluster', () => {
     expect(typedRefusal(emptyAddNodes, query)?.reason).toBe('name.empty');
     expect(typedRefusal({ ...emptyAddNodes, typed: 'NODE1' }, query)?.reason).toBe('node.alreadyMember');
     expect(typedRefusal({ ...emptyAddNodes, typed: 'NODE9' }, query)?.reason).toBe('node.unknown');
     expect(typedRefusal({ ...emptyAddNodes, typed: 'node2' }, query)).toBeNull();
   });
 
-  it('asks for the password only on its own page', () => {
+  it('requires the password only on the account page', () => {
     const fields = addTyped({ ...emptyAddNodes, typed: 'node2' });
     expect(fields.nodes).toEqual(['NODE2']);
     expect(addNodesRefusal('computers', emptyAddNodes, query)?.reason).toBe('name.notInList');
@@ -215,7 +215,7 @@ describe('Add Nodes (U-22)', () => {
 });
 
 describe('New Group (U-23)', () => {
-  it('minds a name that is taken on its first page', () => {
+  it('rejects a duplicate name on the first page', () => {
     const state = { page: 'group' as const, fields: { ...emptyNewGroup.fields, group: 'Cluster Group' } };
     expect(pageRefusal(newGroupSpec, state, 'owners', queryOf(cluster.world))?.reason).toBe('name.taken');
     const fine = { ...state, fields: { ...state.fields, group: ' EVS1 ' } };
@@ -233,7 +233,7 @@ describe('New Resource (U-24, U-26)', () => {
     return pageRefusal(newResourceSpec, { page, fields: all }, last, queryOf(world))?.reason ?? null;
   };
 
-  it('has the pages of the chosen type', () => {
+  it('shows the pages for the selected resource type', () => {
     const pages = (resourceType: NewResourceFields['resourceType']) =>
       newResourcePages({ ...start, resourceType });
     expect(pages('Distributed Transaction Coordinator')).toEqual(['resource', 'owners', 'dependencies']);
@@ -253,7 +253,7 @@ describe('New Resource (U-24, U-26)', () => {
     ]);
   });
 
-  it('opens on its group with all nodes as possible owners (R-52) and the mask of the client network', () => {
+  it("defaults to the selected group, all nodes as possible owners (R-52) and the client network's mask", () => {
     expect(start).toMatchObject({
       group: 'Disk Group 1',
       possibleOwners: ['NODE1', 'NODE2'],
@@ -262,7 +262,7 @@ describe('New Resource (U-24, U-26)', () => {
     });
   });
 
-  it('begins with a type of which one more may be made (R-57)', () => {
+  it('defaults to a resource type that allows another instance (R-57)', () => {
     const run = clusterRun();
     const single = 'Distributed Transaction Coordinator';
     expect(mayBeMade(run.world, single)).toBe(true);
@@ -276,7 +276,7 @@ describe('New Resource (U-24, U-26)', () => {
     expect(pageRefusal(newResourceSpec, named, 'dependencies', queryOf(run.world))).toBeNull();
   });
 
-  it('asks for dependencies and parameters on their pages', () => {
+  it('validates dependencies and parameters on their respective pages', () => {
     const name = { resourceType: 'Network Name' } as const;
     expect(refusalOn('resource', name)).toBeNull();
     expect(refusalOn('dependencies', name)).toBe('resource.dependencyMissing');
@@ -287,7 +287,7 @@ describe('New Resource (U-24, U-26)', () => {
     expect(refusalOn('resource', { ...ip, resource: 'Cluster Name' })).toBe('name.taken');
   });
 
-  it('tells the name of a Network Name resource from its name on the network', () => {
+  it("distinguishes a Network Name resource's name from its network name", () => {
     const name = { resourceType: 'Network Name' } as const;
     expect(refusalOn('resource', { ...name, resource: 'Cluster Name' })).toBe('name.taken');
     expect(refusalOn('resource', { ...name, resource: 'A*' })).toBe('name.invalidCharacters');
@@ -301,24 +301,29 @@ describe('New Resource (U-24, U-26)', () => {
   });
 
   it.each<readonly [string, NewResourcePage, Partial<NewResourceFields>, string | null]>([
-    ['nothing typed', 'fileShare', { program: {} }, 'parameter.missing'],
+    ['no input', 'fileShare', { program: {} }, 'parameter.missing'],
     ['no path', 'fileShare', { program: { shareName: 'Public' } }, 'parameter.missing'],
     [
-      'half a path',
+      'a relative path',
       'fileShare',
       { program: { shareName: 'Public', sharePath: 'Public' } },
       'parameter.noPath',
     ],
     ['a slash', 'fileShare', { program: { shareName: 'A/B', sharePath: 'C:\\A' } }, 'name.invalidCharacters'],
-    ['81 signs', 'fileShare', { program: { shareName: 'x'.repeat(81), sharePath: 'C:\\A' } }, 'name.tooLong'],
-    ['all right', 'fileShare', { program: { shareName: 'Public', sharePath: 'C:\\A' } }, null],
-  ])('minds on the page of a share: %s', (_, page, fields, reason) => {
+    [
+      '81 characters',
+      'fileShare',
+      { program: { shareName: 'x'.repeat(81), sharePath: 'C:\\A' } },
+      'name.tooLong',
+    ],
+    ['valid input', 'fileShare', { program: { shareName: 'Public', sharePath: 'C:\\A' } }, null],
+  ])('validates the file share page: %s', (_, page, fields, reason) => {
     const share = { resourceType: 'File Share', ...fields } as const;
     expect(refusalOn('dependencies', share)).toBeNull();
     expect(refusalOn(page, share)).toBe(reason);
   });
 
-  it('has keys of the registry go along with a generic type (R-59)', () => {
+  it('includes registry checkpoints only for generic resource types (R-59)', () => {
     const app = {
       resourceType: 'Generic Application',
       program: { commandLine: 'app.exe', currentDirectory: 'C:\\App' },
@@ -332,7 +337,7 @@ describe('New Resource (U-24, U-26)', () => {
     );
   });
 
-  it('forgets dependencies when the group changes and proposes a folder on the disk', () => {
+  it('clears dependencies when the group changes and suggests a data directory on the selected disk', () => {
     expect(availableDependencies(world, 'Disk Group 1')).toEqual(['Disk S:']);
     const withDisk = { ...start, ...withFollowUps(world, start, { dependsOn: ['Disk S:'] }) };
     expect(withDisk.dataDirectory).toBe('S:\\Exchsrvr');
@@ -341,7 +346,7 @@ describe('New Resource (U-24, U-26)', () => {
     expect(withFollowUps(world, own, { dependsOn: [] })).not.toHaveProperty('dataDirectory');
   });
 
-  it('sends only the parameters of its type', () => {
+  it('sends only the parameters for the selected resource type', () => {
     const fields = { ...start, resource: 'IP', resourceType: 'IP Address', address: '10.1.0.21' } as const;
     expect(newResourceCommand(fields).parameters).toEqual({
       address: '10.1.0.21',

@@ -14,7 +14,7 @@ import {
 import { lineText } from '../../../../src/consoles/shared/cluster-log-line.ts';
 import { builtRun } from '../../../support/building.ts';
 
-/** The built cluster as a window sees it. */
+/** Returns a prompt session for a fully configured cluster and records the submitted commands. */
 function room() {
   const run = builtRun();
   const given: Command[] = [];
@@ -28,8 +28,8 @@ function room() {
   return { run, session, given };
 }
 
-describe('a window', () => {
-  test('runs lines, remembers them and keeps the exit code', () => {
+describe('Command Prompt window', () => {
+  test('runs commands and records the history and exit code', () => {
     const { session, given } = room();
     const { terminal } = typeLines(session, newTerminal('NODE1'), ['cluster group Nobody', 'ver', 'ver', '']);
     expect(terminal.history).toEqual(['cluster group Nobody', 'ver']);
@@ -49,7 +49,7 @@ describe('a window', () => {
     expect(given).toEqual([]);
   });
 
-  test('prints cluster.log as its own window shows it (Q-12)', () => {
+  test('prints cluster.log in the same format as the log viewer (Q-12)', () => {
     const { run, session } = room();
     const { terminal } = typeLines(session, newTerminal('NODE1'), ['type %windir%\\cluster\\cluster.log']);
     const last = terminal.entries.at(-1);
@@ -57,7 +57,7 @@ describe('a window', () => {
     expect(last).toMatchObject({ kind: 'output', output: [{ kind: 'raw', text: expected.join('\n') }] });
   });
 
-  test('waits for a move, then goes on with the lines that were pasted after it', () => {
+  test('waits for a move to finish before running the remaining pasted lines', () => {
     const { run, session, given } = room();
     const turn = typeLines(session, newTerminal('NODE1'), [
       'cluster group EVS1 /moveto:NODE2 /wait',
@@ -66,7 +66,7 @@ describe('a window', () => {
     expect(given).toHaveLength(1);
     expect(turn.waiting?.rest).toEqual(['hostname']);
     while (turn.waiting !== null && !isDue(turn.waiting, run.world)) run.wait(seconds(1));
-    if (turn.waiting === null) throw new Error('it does not wait');
+    if (turn.waiting === null) throw new Error('Expected the command to wait.');
     const after = endWait(session, turn.terminal, turn.waiting);
     expect(after.waiting).toBeNull();
     expect(after.terminal.history.at(-1)).toBe('hostname');
@@ -75,19 +75,19 @@ describe('a window', () => {
   test('does not wait longer than 20 s for a move without /wait (C-8)', () => {
     const { run, session } = room();
     const { waiting } = typeLines(session, newTerminal('NODE1'), ['cluster group EVS1 /moveto:NODE2']);
-    if (waiting === null) throw new Error('it does not wait');
+    if (waiting === null) throw new Error('Expected the command to wait.');
     expect(waiting.untilMs).toBe(run.world.now + seconds(20));
     run.wait(seconds(20));
     expect(isDue(waiting, run.world)).toBe(true);
   });
 
-  test('gives the prompt back after Ctrl+C while the move goes on', () => {
+  test('returns to the prompt after Ctrl+C while the move continues', () => {
     const { run, session } = room();
     const turn = typeLines(session, newTerminal('NODE1'), [
       'cluster group EVS1 /moveto:NODE2 /wait',
       'hostname',
     ]);
-    if (turn.waiting === null) throw new Error('it does not wait');
+    if (turn.waiting === null) throw new Error('Expected the command to wait.');
     const broken = breakWait(turn.terminal, turn.waiting);
     expect(broken.waiting).toBeNull();
     expect(broken.terminal.history).not.toContain('hostname');
@@ -95,13 +95,13 @@ describe('a window', () => {
     expect(abandon(broken.terminal, 'half a').entries.at(-1)).toMatchObject({ line: 'half a^C' });
   });
 
-  test('is cleared, and over', () => {
+  test('clears on cls and closes on exit', () => {
     const { session } = room();
     expect(typeLines(session, newTerminal('NODE1'), ['ver', 'cls']).terminal.entries).toEqual([]);
     expect(typeLines(session, newTerminal('NODE1'), ['exit', 'ver'])).toMatchObject({ isOver: true });
   });
 
-  test('forgets what scrolled out long ago', () => {
+  test('limits the scrollback and history', () => {
     const { session } = room();
     const lines = Array.from({ length: 300 }, (_, index) => `echo ${index}`);
     const { terminal } = typeLines(session, newTerminal('NODE1'), lines);
@@ -110,10 +110,10 @@ describe('a window', () => {
   });
 });
 
-describe('the line', () => {
+describe('line editor', () => {
   const history = ['first', 'second'];
 
-  test('goes up and down in the history and back to what was begun', () => {
+  test('navigates the history and restores the unfinished input', () => {
     const up = recall(edited('new'), history, 'up');
     expect(up.text).toBe('second');
     const top = recall(recall(up, history, 'up'), history, 'up');
@@ -124,7 +124,7 @@ describe('the line', () => {
     expect(recall(emptyLine, [], 'up')).toBe(emptyLine);
   });
 
-  test('goes round in what Tab offers, and stays when nothing fits', () => {
+  test('cycles through Tab completions and leaves the input unchanged if none match', () => {
     const { world } = builtRun();
     const once = complete(edited('cluster node n'), world);
     const twice = complete(once, world);

@@ -30,8 +30,8 @@ import { pageRefusal } from '../../../../src/consoles/shared/wizard-machine.ts';
 import { builtRun } from '../../../support/building.ts';
 import { Room } from '../windows/room.ts';
 
-describe('the components', () => {
-  it('installs both with Typical and what is chosen with Custom', () => {
+describe('component selection', () => {
+  it('installs both components for Typical and the selected ones for Custom', () => {
     const custom = setAction(emptySetupForm, 'custom');
     const less = setComponent(custom, 'messaging', false);
     expect(less.chosen).toEqual(['systemManagement']);
@@ -46,8 +46,8 @@ describe('the components', () => {
   });
 });
 
-describe('the actions', () => {
-  it('lead to the command of each', () => {
+describe('Setup actions', () => {
+  it('map to the corresponding commands', () => {
     expect(setupCommand(setAction(emptySetupForm, 'forestPrep'), 'NODE1')).toEqual({
       type: 'prepareForest',
       node: 'NODE1',
@@ -67,7 +67,7 @@ describe('the actions', () => {
     ]);
   });
 
-  it('has Remove where Exchange is, and Upgrade over Exchange 2000 (E-71, E-77)', () => {
+  it('include Remove if Exchange is installed, and Upgrade for Exchange 2000 (E-71, E-77)', () => {
     const computer = nodeNamed(builtRun().world, 'NODE1');
     if (computer === undefined) throw new Error('no NODE1');
     expect(setupActions({ ...computer, exchange: null })).not.toContain('remove');
@@ -83,7 +83,7 @@ describe('the actions', () => {
     );
   });
 
-  it('leave the virtual servers to Cluster Administrator: to be made, to be upgraded, or as they are (E-77)', () => {
+  it('finish by explaining whether to create or upgrade virtual servers in Cluster Administrator (E-77)', () => {
     const { world } = builtRun();
     const [evs] = Object.values(world.entities.evs);
     if (evs === undefined) throw new Error('no virtual server');
@@ -96,7 +96,7 @@ describe('the actions', () => {
     expect(afterSetup(world)).toBe('completionCarries');
   });
 
-  it('look at what they need: the directory alone for ForestPrep and DomainPrep', () => {
+  it('check only the Active Directory prerequisites for ForestPrep and DomainPrep', () => {
     const shown = (action: SetupAction) =>
       prerequisiteResults(allowed, prerequisitesOf(action)).map(({ id }) => id);
     expect(shown('forestPrep')).toEqual(['computer', 'directory', 'permissions', 'oneAtATime']);
@@ -117,21 +117,21 @@ describe('the actions', () => {
   });
 });
 
-describe('the prerequisites', () => {
+describe('prerequisites', () => {
   it('are all met when the command is allowed', () => {
     const results = prerequisiteResults({ ok: true, warnings: [] });
     expect(results.map((result) => result.id)).toEqual(prerequisites.map(({ id }) => id));
     expect(results.every((result) => result.status === 'ok')).toBe(true);
   });
 
-  it('mark the point that a warning belongs to', () => {
+  it('show a warning on the corresponding check', () => {
     const warnings = [{ reason: 'exchange.otherNodeInstalling', params: {} }] as const;
     const results = prerequisiteResults({ ok: true, warnings });
     expect(results.find((result) => result.id === 'oneAtATime')?.status).toBe('warning');
     expect(results).toHaveLength(prerequisites.length);
   });
 
-  it('mark the point that a refusal belongs to and judge no other', () => {
+  it('show a rejection on the corresponding check and mark the others as not checked', () => {
     const results = prerequisiteResults(refused('exchange.noMsdtc'));
     expect(results.find((result) => result.id === 'msdtc')).toMatchObject({
       status: 'error',
@@ -140,12 +140,12 @@ describe('the prerequisites', () => {
     expect(results.filter((result) => result.status === 'notChecked')).toHaveLength(prerequisites.length - 1);
   });
 
-  it('keep an unknown refusal in sight', () => {
+  it('show an unrecognized rejection as a separate entry', () => {
     const results = prerequisiteResults(refused('run.ended'));
     expect(results[0]).toMatchObject({ id: 'other', status: 'error', reason: 'run.ended' });
   });
 
-  it('have a point for every refusal of Setup that the engine gives on the way', () => {
+  it('cover the rejections that the engine returns for an unprepared server', () => {
     const room = new Room().boot();
     const reasonOf = (node: string) => {
       const verdict = room.query(setupCommand(emptySetupForm, node));
@@ -159,8 +159,8 @@ describe('the prerequisites', () => {
   });
 });
 
-describe('the pages', () => {
-  it('stop where the trouble can be put right', () => {
+describe('wizard pages', () => {
+  it('report each error where it can be corrected', () => {
     const spec = setupWizard('NODE1');
     const refusalOn = (page: SetupPage, reason: Parameters<typeof refused>[0]) =>
       pageRefusal(spec, { page, fields: newSetup.fields }, 'checks', () => refused(reason))?.reason ?? null;
@@ -174,7 +174,7 @@ describe('the pages', () => {
     expect(refusalOn('summary', 'exchange.otherNodeInstalling')).toBe('exchange.otherNodeInstalling');
   });
 
-  it('follow the run: progress while it goes on, the last page when it is over', () => {
+  it('show progress while Setup is running, and then the completion page', () => {
     expect(shownPage('welcome', true)).toBe('progress');
     expect(shownPage('progress', true)).toBe('progress');
     expect(shownPage('progress', false)).toBe('completion');
@@ -182,7 +182,7 @@ describe('the pages', () => {
   });
 });
 
-describe('the progress', () => {
+describe('Setup progress', () => {
   const job: Job = {
     id: 'job:1',
     jobKind: 'installExchange',
@@ -198,20 +198,20 @@ describe('the progress', () => {
     payload: { node: 'NODE1', components: [], path: 'C:\\Exchsrvr' },
   };
 
-  it('tells step, share and rest from the row of the run', () => {
+  it('derives the current step, completed fraction and remaining time from the job', () => {
     const progress = runProgress(job, 2500);
     expect(progress.steps.map((step) => step.status)).toEqual(['done', 'running', 'waiting']);
     expect(progress.fraction).toBeCloseTo(0.375);
     expect(progress.remainingMs).toBe(2500);
   });
 
-  it('is whole at the end, whatever the clock says', () => {
+  it('is 100% for a finished job, regardless of the time', () => {
     const progress = runProgress({ ...job, state: 'done' }, 9_000);
     expect(progress.steps.every((step) => step.status === 'done')).toBe(true);
     expect(progress.fraction).toBe(1);
   });
 
-  it('finds the newest run of this computer only', () => {
+  it('uses the most recent job on this computer', () => {
     const room = new Room();
     expect(newestRun(room.world, room.node('NODE1'), ['installExchange'])).toBeNull();
     const other: Job = { ...job, id: 'job:2', node: 'node:NODE2' };

@@ -29,7 +29,7 @@ import { builtRun } from '../../../support/building.ts';
 
 let begun: Session | null = null;
 
-/** Level 12 as it begins: EVS1 with 320 mailboxes, EVS2 with 60. */
+/** Returns level 12 in its starting state: EVS1 has 320 mailboxes and EVS2 has 60. */
 function opened(): Session {
   if (begun === null) {
     const level = levelCalled('12-room-for-everyone');
@@ -62,8 +62,8 @@ interface Branch extends ReadonlyArray<string | Branch> {}
 const outline = (nodes: ReturnType<typeof managerTree>): readonly Branch[] =>
   nodes.map(({ label, children = [] }): Branch => [label, ...outline(children)]);
 
-describe('the tree', () => {
-  it('lists virtual servers and no nodes (E-5)', () => {
+describe('console tree', () => {
+  it('lists virtual servers but not nodes (E-5)', () => {
     const { world } = opened().frame();
     const server = (name: string): Branch => [
       name,
@@ -87,7 +87,7 @@ describe('the tree', () => {
     ]);
   });
 
-  it('shows administrative groups when they are switched on', () => {
+  it('shows administrative groups when that option is enabled', () => {
     const [root] = managerTree(opened().frame().world, true, texts);
     const [groups] = root?.children ?? [];
     expect(groups?.label).toBe('Administrative Groups');
@@ -98,7 +98,7 @@ describe('the tree', () => {
     ]);
   });
 
-  it('marks what is not as it should be, and opens down to the storage groups', () => {
+  it('flags unhealthy objects and initially expands down to the storage groups', () => {
     const session = opened();
     session.submit({ type: 'dismountStore', node, ...store('EVS1') });
     const tree = managerTree(session.frame().world, false, texts);
@@ -113,20 +113,20 @@ describe('the tree', () => {
     expect(open).not.toContain('store');
   });
 
-  it('finds a place again by its id', () => {
+  it('resolves a tree location from its ID', () => {
     const place = placeOf('mailboxes', store('EVS1'));
     expect(placeWithId(idOf(place))).toEqual(place);
     expect(placeWithId('nonsense')).toEqual(placeOf('root'));
   });
 });
 
-describe('the list', () => {
+describe('details pane', () => {
   const rowsAt = (world: World, place: ReturnType<typeof placeOf>) =>
     managerRows(world, place, managerTree(world, false, texts), texts, '(All Unassigned)').map(
       ({ name, state, detail }) => [name, state, detail],
     );
 
-  it('says what there is to say of servers, protocols and stores', () => {
+  it('shows the state and details of servers, protocols and stores', () => {
     const session = opened();
     session.submit({
       type: 'setProtocolProperties',
@@ -167,7 +167,7 @@ describe('the list', () => {
   });
 });
 
-describe('the menus', () => {
+describe('menus', () => {
   const menu = (session: Session, place: ReturnType<typeof placeOf>) => {
     const opens: OpenDialog[] = [];
     const commands = {
@@ -187,7 +187,7 @@ describe('the menus', () => {
     return { opens, items: entries.flatMap((entry) => ('label' in entry ? [entry] : [])) };
   };
 
-  it('offer Mount Store or Dismount Store, and say why not', () => {
+  it('enable either Mount Store or Dismount Store and explain why the other is disabled', () => {
     const session = opened();
     const { items, opens } = menu(session, placeOf('store', store('EVS1')));
     expect(items.map(({ label, isDisabled }) => [label, isDisabled])).toEqual([
@@ -196,12 +196,12 @@ describe('the menus', () => {
       ['Delete', true],
       ['Properties', false],
     ]);
-    expect(items[0]?.reason).toContain('is mounted');
+    expect(items[0]?.reason).toContain('is already mounted');
     items[1]?.onAction?.();
     expect(opens).toEqual([{ kind: 'dismount', place: placeOf('store', store('EVS1')) }]);
   });
 
-  it('offer Set as Master to all but the master, and Move All Replicas where they are (E-68)', () => {
+  it('enable Set as Master for other members, and Move All Replicas for stores with replicas (E-68)', () => {
     const session = opened();
     const member = (server: string) => placeOf('member', { routingGroup: 'First Routing Group', server });
     expect(menu(session, member('EVS1')).items[0]).toMatchObject({
@@ -216,10 +216,13 @@ describe('the menus', () => {
         placeOf('store', { ...group(server), store: `Public Folder Store (${server})` }),
       ).items.find(({ id }) => id === 'replicas');
     expect(replicasOf('EVS1')).toMatchObject({ label: 'Move All Replicas...', isDisabled: false });
-    expect(replicasOf('EVS2')).toMatchObject({ isDisabled: true, reason: 'This store holds no replicas.' });
+    expect(replicasOf('EVS2')).toMatchObject({
+      isDisabled: true,
+      reason: 'This store contains no replicas.',
+    });
   });
 
-  it('grey New Storage Group at four (L-5), and Exchange Tasks without mailboxes', () => {
+  it('disable New Storage Group at the limit of four (L-5), and Exchange Tasks if there are no mailboxes', () => {
     const session = opened();
     for (const name of ['Two', 'Three', 'Four'])
       session.submit(
@@ -234,8 +237,8 @@ describe('the menus', () => {
   });
 });
 
-describe('the proposals of the dialogs', () => {
-  it('put everything below the data directory, which the engine allows', () => {
+describe('dialog defaults', () => {
+  it('use valid paths under the data directory', () => {
     const session = opened();
     const { world } = session.frame();
     const evs = evsOf(world, 'EVS2');
@@ -255,8 +258,8 @@ describe('the proposals of the dialogs', () => {
   });
 });
 
-describe('the Exchange Task Wizard', () => {
-  it('opens with all mailboxes and the other server, and ends in one command', () => {
+describe('Exchange Task Wizard', () => {
+  it('defaults to moving all mailboxes to the other server', () => {
     const session = opened();
     const { world } = session.frame();
     const { fields } = newMove(world, node, placeOf('mailboxes', store('EVS1')));
@@ -274,7 +277,7 @@ describe('the Exchange Task Wizard', () => {
     expect(session.query(moveCommand(fields)).ok).toBe(true);
   });
 
-  it('stops at the page on which it can be put right', () => {
+  it('reports each error on the page where it can be corrected', () => {
     const session = opened();
     const { fields } = newMove(session.frame().world, node, placeOf('mailboxes', store('EVS1')));
     const at = (page: MovePage, patch: Partial<typeof fields>) =>
@@ -295,8 +298,8 @@ describe('the Exchange Task Wizard', () => {
   });
 });
 
-describe('the Start menu', () => {
-  it('has System Manager only where its component is installed', () => {
+describe('Start menu', () => {
+  it('lists System Manager only on servers where it is installed', () => {
     const tools = ['services', 'exchange-system-manager'] as const;
     const { world } = builtRun();
     const bare = { ...world.entities.node['node:NODE2'], exchange: null };

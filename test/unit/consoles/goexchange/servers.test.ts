@@ -7,7 +7,7 @@ import { monthly, oneLicence, withJob } from '../../../support/one-licence.ts';
 const after = (...steps: Parameters<typeof oneLicence>) =>
   serversSeenFrom(oneLicence(...withJob, ...steps).frame().world, 'NODE2');
 
-it('lists nodes by their own names, each with its sign (X-2, GX-1, GX-10, GX-11, GX-12, GX-14)', () => {
+it('lists each node by its computer name, with its status (X-2, GX-1, GX-10, GX-11, GX-12, GX-14)', () => {
   expect(after()).toMatchObject([
     { id: 'NODE1', state: 'ready' },
     { id: 'NODE2', state: 'noAgent' },
@@ -17,7 +17,7 @@ it('lists nodes by their own names, each with its sign (X-2, GX-1, GX-10, GX-11,
   expect(after({ type: 'installGoExchange', node: 'NODE2' })[1]?.state).toBe('demo');
 });
 
-it('shows nothing of a node that is off or out of reach (GX-13)', () => {
+it('shows no details for a node that is powered off or unreachable (GX-13)', () => {
   const off = after({ type: 'holdPowerButton', device: 'NODE1' }, minutes(1));
   const cut = after(
     { type: 'disconnectCable', port: 'NODE1/nic1' },

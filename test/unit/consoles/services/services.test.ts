@@ -19,8 +19,8 @@ function rowOf(world: World, node: string, id: ServiceRow['id']): ServiceRow {
 
 const queryIn = (world: World) => (command: Command) => queryCommand(world, command);
 
-describe('the services of a server', () => {
-  it('have the Cluster service disabled until the server is a node', () => {
+describe('service list', () => {
+  it('shows the Cluster service as disabled until the server joins a cluster', () => {
     const { world } = readyRun();
     expect(rowOf(world, 'NODE1', 'cluster')).toMatchObject({
       status: 'stopped',
@@ -29,7 +29,7 @@ describe('the services of a server', () => {
     });
   });
 
-  it('run the Cluster service under the account of the wizard', () => {
+  it('shows the Cluster service running under the account specified in the wizard', () => {
     const { world } = clusterRun();
     expect(rowOf(world, 'NODE1', 'cluster')).toMatchObject({
       status: 'started',
@@ -38,7 +38,7 @@ describe('the services of a server', () => {
     });
   });
 
-  it('follow the engine when the Cluster service stops and starts', () => {
+  it('updates when the Cluster service stops and starts', () => {
     const run = clusterRun();
     const status = () => rowOf(run.world, 'NODE2', 'cluster').status;
     run.do({ type: 'stopClusterService', node: 'NODE2' });
@@ -52,7 +52,7 @@ describe('the services of a server', () => {
     expect(status()).toBe('started');
   });
 
-  it('have no Exchange before Setup, and the web services only with the Windows components', () => {
+  it('includes Exchange and IIS services only if their components are installed', () => {
     const { world } = readyRun();
     const node = nodeIn(world, 'NODE1');
     expect(installedServices(node).filter((id) => entryOf(id).needs === 'exchange')).toEqual([]);
@@ -64,7 +64,7 @@ describe('the services of a server', () => {
     expect(installedServices({ ...node, edition: 'standard' })).not.toContain('cluster');
   });
 
-  it('have a start type to set for POP3 and IMAP4 alone, on each node by itself (E-23)', () => {
+  it('allows a per-node startup type for POP3 and IMAP4 only (E-23)', () => {
     const run = builtRun();
     const pop = (node: string) => rowOf(run.world, node, 'exchangePop');
     expect(pop('NODE1')).toMatchObject({
@@ -87,7 +87,7 @@ describe('the services of a server', () => {
     ).toMatchObject({ reason: 'service.notInstalled' });
   });
 
-  it('run Exchange where its resources are online', () => {
+  it('shows Exchange services as started on the node that hosts their resources', () => {
     const run = builtRun();
     const both = (id: ServiceRow['id']) =>
       ['NODE1', 'NODE2'].map((node) => rowOf(run.world, node, id).status);
@@ -110,7 +110,7 @@ describe('the services of a server', () => {
     expect(both('dtc')).toEqual(['started', 'stopped']);
   });
 
-  it('know who needs whom', () => {
+  it('includes service dependencies', () => {
     const { world } = builtRun();
     expect(rowOf(world, 'NODE1', 'exchangeAttendant').neededBy).toEqual(['exchangeStore', 'exchangeMta']);
     expect(rowOf(world, 'NODE1', 'cluster').dependsOn).toContain('netlogon');
@@ -118,7 +118,7 @@ describe('the services of a server', () => {
 });
 
 describe('Start and Stop', () => {
-  it('send the commands of the menu of the node, and grey with the answer of the engine', () => {
+  it('send the same commands as the node menu and are disabled if the engine would reject them', () => {
     const { world } = clusterRun();
     const row = rowOf(world, 'NODE1', 'cluster');
     expect(serviceControl(row, 'stop', 'NODE1', '', queryIn(world))).toEqual({
@@ -131,7 +131,7 @@ describe('Start and Stop', () => {
     });
   });
 
-  it('hand start parameters on', () => {
+  it('pass start parameters to the command', () => {
     expect(startCommand('cluster', 'NODE1', ' ')).toEqual({ type: 'startClusterService', node: 'NODE1' });
     expect(startCommand('cluster', 'NODE1', ' /fixquorum ')).toEqual({
       type: 'startClusterService',
@@ -141,7 +141,7 @@ describe('Start and Stop', () => {
     expect(startCommand('dns', 'NODE1', '')).toBeNull();
   });
 
-  it('say why a service cannot be touched', () => {
+  it('explain why a service cannot be started or stopped', () => {
     const { world } = builtRun();
     const reason = (id: ServiceRow['id'], deed: 'start' | 'stop', node = 'NODE1') =>
       serviceControl(rowOf(world, node, id), deed, node, '', queryIn(world));

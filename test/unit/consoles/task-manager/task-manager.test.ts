@@ -30,15 +30,15 @@ const sample = (at: number, cpuPercent: number, network: Record<string, number> 
   network,
 });
 
-describe('the history of a load', () => {
-  it('has a sample where something changed', () => {
+describe('load history', () => {
+  it('adds a sample only if a value changed', () => {
     const first = [sample(0, 2)];
     expect(withSample(first, sample(10, 2))).toBe(first);
     expect(withSample(first, sample(10, 3))).toHaveLength(2);
     expect(withSample(first, sample(10, 2, { nic1: 1 }))).toHaveLength(2);
   });
 
-  it('has one sample an instant, the last', () => {
+  it('keeps only the last sample for each timestamp', () => {
     const history = withSample(withSample([sample(0, 2)], sample(10, 3)), sample(10, 4));
     expect(history.map(({ at, cpuPercent }) => [at, cpuPercent])).toEqual([
       [0, 2],
@@ -46,13 +46,13 @@ describe('the history of a load', () => {
     ]);
   });
 
-  it('keeps what is shown, and what held when that began', () => {
+  it('keeps the visible samples and the one immediately before them', () => {
     const history = [sample(0, 1), sample(10, 2), sample(20, 3)];
     const kept = withSample(history, sample(HISTORY_SPAN_MS + 15, 4));
     expect(kept.map(({ at }) => at)).toEqual([10, 20, HISTORY_SPAN_MS + 15]);
   });
 
-  it('follows the session, and begins anew after a restart of Windows', () => {
+  it('tracks the session and resets when Windows stops', () => {
     const level = levelOne();
     const session = createSession({ level, seed: 7 });
     expect(loadHistory(session, 'NODE1')).toEqual([]);
@@ -72,8 +72,8 @@ describe('the history of a load', () => {
   });
 });
 
-describe('a sample', () => {
-  it('is what the selectors say, and none without Windows', () => {
+describe('load sample', () => {
+  it('reports the current load, or null if Windows is not running', () => {
     const run = builtRun();
     expect(sampleOf(run.world, 'NODE1')).toMatchObject({ at: run.world.now, cpuPercent: 12 });
     expect(sampleOf(run.world, 'NODE9')).toBeNull();
@@ -83,10 +83,10 @@ describe('a sample', () => {
   });
 });
 
-describe('the line of a graph', () => {
+describe('graph line', () => {
   const frame = { now: 1000, spanMs: 1000, top: 100 };
 
-  it('is level from point to point and ends at the edge', () => {
+  it('is drawn in steps and extends to the right edge', () => {
     const points = [
       { at: 0, value: 0 },
       { at: 500, value: 50 },
@@ -96,12 +96,12 @@ describe('the line of a graph', () => {
     );
   });
 
-  it('begins where the history does', () => {
+  it('starts at the first sample', () => {
     expect(graphPath([{ at: 900, value: 100 }], frame)).toBe(`M270 ${GRAPH_EDGE}H${GRAPH_WIDTH}`);
     expect(graphPath([], frame)).toBe('');
   });
 
-  it('begins at the edge with what held there', () => {
+  it('starts at the left edge with the value in effect at that time', () => {
     const points = [
       { at: 0, value: 10 },
       { at: 100, value: 20 },
@@ -112,17 +112,17 @@ describe('the line of a graph', () => {
     expect(highestShown(points, { now: 4000, spanMs: 1000 })).toBe(30);
   });
 
-  it('stays inside the field', () => {
+  it('is clamped to the graph area', () => {
     expect(graphPath([{ at: 0, value: 500 }], frame)).toBe(`M0 ${GRAPH_EDGE}H${GRAPH_WIDTH}`);
   });
 
-  it('has a scale that everything fits below', () => {
+  it('uses a scale that fits the highest value', () => {
     expect([0, 0.01, 1, 10.01, 49, 100].map(scaleFor)).toEqual([1, 1, 5, 25, 50, 100]);
   });
 });
 
 describe('End Process', () => {
-  it('is open for Task Manager alone, with a reason for each other process', () => {
+  it('is enabled only for Task Manager itself and gives a reason for every other process', () => {
     const run = builtRun();
     run.wait(minutes(1));
     const why = Object.fromEntries(

@@ -32,7 +32,7 @@ const all = (commands: readonly Command[]) => {
 };
 
 describe('Log On to Windows', () => {
-  it('stands where a desktop was, and says what the note at the monitor says', () => {
+  it('replaces the desktop after logoff and accepts the password from the note on the monitor', () => {
     expect(isLoggedOn(run.world, 'NODE2')).toBe(true);
     run.do({ type: 'logOff', node: 'NODE2' });
     expect(isLoggedOn(run.world, 'NODE2')).toBe(false);
@@ -41,7 +41,7 @@ describe('Log On to Windows', () => {
     expect(node().loggedOn).toBe('Administrator');
   });
 
-  it('names the computer before a user of its own, unless that was typed', () => {
+  it('prefixes a local user name with the computer name unless it is already qualified', () => {
     const form = { user: ' Administrator ', password: 'x', logOnTo: 'computer' } as const;
     expect(logonCommand('NODE2', form).account).toBe('NODE2\\Administrator');
     expect(logonCommand('NODE2', { ...form, user: 'CORP\\ada' }).account).toBe('CORP\\ada');
@@ -58,8 +58,8 @@ beforeAll(async () => {
   await loadTexts('game');
 });
 
-describe('lists of members', () => {
-  it('send who comes in before who goes', () => {
+describe('member lists', () => {
+  it('send additions before removals', () => {
     const changes = memberChanges(['a', 'b'], ['b', 'c'], administratorsCommand('NODE2'));
     expect(changes).toEqual([
       { type: 'addToGroup', group: 'Administrators', account: 'c', node: 'NODE2' },
@@ -68,7 +68,7 @@ describe('lists of members', () => {
     expect(memberChanges(['a'], ['a'], administratorsCommand('NODE2'))).toEqual([]);
   });
 
-  it('change Administrators of a computer and the groups of an account', () => {
+  it("update the local Administrators group and an account's group memberships", () => {
     const before = localAdministrators(run.world, node());
     const after = [...before.filter((name) => name !== 'clussvc'), 'Schema Admins'];
     all(memberChanges(before, after, administratorsCommand('NODE2')));
@@ -85,7 +85,7 @@ describe('lists of members', () => {
     ]);
   });
 
-  it('show each right with who has it, and change it', () => {
+  it('show and update the holders of each user right', () => {
     const row = (id: string) => rightRows(run.world, node()).find((each) => each.id === id);
     expect(row('backUpFiles')?.holders).toBe('Administrators,CORP\\clussvc');
     expect(row('debugPrograms')?.holders).toBe('Administrators');
@@ -99,7 +99,7 @@ describe('lists of members', () => {
   });
 });
 
-describe('the Exchange Administration Delegation Wizard', () => {
+describe('Exchange Administration Delegation Wizard', () => {
   const start = [{ account: 'Administrator', role: 'fullAdministrator' }] as const;
 
   it('changes, adds and removes entries, and sends a command for each change', () => {
@@ -112,7 +112,7 @@ describe('the Exchange Administration Delegation Wizard', () => {
     expect(withoutRole(list, 'clussvc')).toEqual(start);
   });
 
-  it('gives the organization a new Full Administrator before it takes the old one away', () => {
+  it('adds the new Full Administrator before removing the old one', () => {
     const list = withRole(withoutRole(start, 'Administrator'), 'clussvc', 'fullAdministrator');
     const changes = delegationChanges(start, list);
     expect(changes.map((command) => 'role' in command && command.role)).toEqual([

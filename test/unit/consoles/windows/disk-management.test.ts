@@ -17,8 +17,8 @@ import { Room } from './room.ts';
 
 const mapOf = (room: Room, name = 'NODE1') => diskMap(room.world, room.node(name));
 
-describe('the map of disks', () => {
-  it('shows the local disk and the shared ones by number', () => {
+describe('disk map', () => {
+  it('lists local and shared disks by number', () => {
     const room = new Room().boot();
     expect(mapOf(room).map((row) => [row.number, row.status, row.bar.kind])).toEqual([
       [0, 'online', 'partition'],
@@ -28,7 +28,7 @@ describe('the map of disks', () => {
     expect(disksToInitialise(mapOf(room)).map((row) => row.number)).toEqual([1, 2]);
   });
 
-  it('says how much is free: less by the databases on it, nothing while logs have filled it', () => {
+  it('subtracts databases from the free space and shows none when logs fill the disk', () => {
     const { world } = builtRun();
     const free = (now: World) => {
       const node = Object.values(now.entities.node).find(({ name }) => name === 'NODE1');
@@ -44,14 +44,14 @@ describe('the map of disks', () => {
     expect(free(full.world)?.free).toBe(0);
   });
 
-  it('shows only the local disk when no path leads to the array', () => {
+  it('shows only the local disk if there is no path to the storage array', () => {
     const room = new Room().boot();
     room.give({ type: 'disconnectCable', port: 'NODE1/hba1' });
     expect(mapOf(room).map((row) => row.number)).toEqual([0]);
     expect(mapOf(room, 'NODE2')).toHaveLength(3);
   });
 
-  it('follows signature, format and letter; the other server sees the volume and does not mount it (L-57)', () => {
+  it('reflects initialization and formatting, and shows the volume as unmounted on the other server (L-57)', () => {
     const room = new Room().boot();
     room.give({ type: 'initialiseDisk', node: 'NODE1', disk: 1 });
     expect(mapOf(room)[1]).toMatchObject({ status: 'online', bar: { kind: 'unallocated' } });
@@ -73,7 +73,7 @@ describe('the map of disks', () => {
   });
 });
 
-describe('the menu of a disk', () => {
+describe('disk menu', () => {
   beforeAll(async () => {
     await initI18n('en');
     await loadTexts('game', 'consoles');
@@ -89,7 +89,7 @@ describe('the menu of a disk', () => {
     return Object.fromEntries(items.map(({ id, label, isDisabled }) => [id, { label, isDisabled }]));
   };
 
-  it('has what goes with a basic disk, and what goes with a dynamic one (L-31)', () => {
+  it('offers different commands for basic and dynamic disks (L-31)', () => {
     const room = new Room().boot();
     const on = { node: 'NODE1', disk: 1 };
     room.give({ type: 'initialiseDisk', ...on });
@@ -114,13 +114,13 @@ describe('the menu of a disk', () => {
   });
 });
 
-describe('sizes', () => {
-  it('uses the unit that reads best', () => {
+describe('disk size display', () => {
+  it('uses the most readable unit', () => {
     expect(diskSize(502)).toEqual({ value: 502, unit: 'mb', digits: 0 });
     expect(diskSize(102_400)).toEqual({ value: 100, unit: 'gb', digits: 2 });
   });
 
-  it('keeps small disks readable and the largest whole', () => {
+  it('gives small disks a minimum width and the largest disk the full width', () => {
     expect(barShare(100_000, 100_000)).toBe(1);
     expect(barShare(1, 100_000)).toBe(0.45);
     expect(barShare(0, 0)).toBe(1);
@@ -128,13 +128,13 @@ describe('sizes', () => {
   });
 });
 
-describe('the New Partition Wizard', () => {
+describe('New Partition Wizard', () => {
   const lettersFor = (room: Room, disk: number) =>
     offeredLetters((letter) =>
       room.query(formatCommand({ node: 'NODE1', disk, fileSystem: 'NTFS', label: '', letter })),
     );
 
-  it('offers the letters that the engine takes: not those of local drives or other volumes', () => {
+  it('excludes drive letters that local drives or other volumes use', () => {
     const room = new Room().boot();
     room.give({ type: 'initialiseDisk', node: 'NODE1', disk: 1 });
     room.give({ type: 'initialiseDisk', node: 'NODE1', disk: 2 });
@@ -144,7 +144,7 @@ describe('the New Partition Wizard', () => {
     expect(lettersFor(room, 2)).not.toContain('Q');
   });
 
-  it('stops on the page where the trouble can be put right', () => {
+  it('reports each error on the page where it can be corrected', () => {
     const room = new Room().boot();
     const refusalOn = (page: PartitionPage, patch: object) => {
       const start = newPartition('NODE1', 1, 'Q', 'Quorum');

@@ -43,22 +43,22 @@ const ids = (form: FilterForm) =>
   events.filter((one) => matches(filterOf(form, NINE), one)).map((one) => one.id);
 const open = formOf(noFilter, events, NINE);
 
-describe('the filter of Event Viewer', () => {
-  it('opens with everything, and with the ends of the log as proposals', () => {
+describe('Event Viewer filter', () => {
+  it("matches all events by default and suggests the log's time range", () => {
     expect(ids(open)).toHaveLength(events.length);
     expect(open.from).toEqual({ isSet: false, day: 0, time: '09:00:00' });
     expect(open.to).toEqual({ isSet: false, day: 1, time: '01:00:00' });
     expect(isFiltering(filterOf(open, NINE))).toBe(false);
   });
 
-  it('keeps by type, source and number', () => {
+  it('filters by type, source and event ID', () => {
     expect(ids({ ...open, levels: ['warning', 'information'] })).toEqual(['1.6005', '2.1123']);
     expect(ids({ ...open, source: 'EventLog' })).toEqual(['1.6005']);
     expect(ids({ ...open, eventId: ' 1069 ' })).toEqual(['3.1069', '4.1069']);
     expect(ids({ ...open, eventId: '1069', source: 'EventLog' })).toEqual([]);
   });
 
-  it('keeps by time on a day, both ends to the whole second', () => {
+  it('filters by date and time, including the entire first and last second', () => {
     const ten = { isSet: true, day: 0, time: '10:00:00' };
     expect(ids({ ...open, from: ten })).toEqual(['2.1123', '3.1069', '4.1069']);
     expect(ids({ ...open, to: ten })).toEqual(['1.6005', '2.1123', '3.1069']);
@@ -66,7 +66,7 @@ describe('the filter of Event Viewer', () => {
     expect(ids({ ...open, from: { isSet: true, day: 1, time: '0:30' } })).toEqual(['4.1069']);
   });
 
-  it('comes back as it was typed', () => {
+  it('restores the entered values when reopened', () => {
     const form: FilterForm = {
       levels: ['error'],
       source: 'ClusSvc',
@@ -77,7 +77,7 @@ describe('the filter of Event Viewer', () => {
     expect(formOf(filterOf(form, NINE), events, NINE)).toEqual(form);
   });
 
-  it('says what is wrong', () => {
+  it('reports invalid fields', () => {
     expect(problemsOf(open, NINE)).toEqual([]);
     expect(problemsOf({ ...open, levels: [], eventId: 'x' }, NINE)).toEqual(['levels', 'eventId']);
     for (const time of ['24:00', '9', '10:60', 'noon'])
@@ -87,19 +87,19 @@ describe('the filter of Event Viewer', () => {
     expect(problemsOf({ ...open, from: late, to: early }, NINE)).toEqual(['order']);
   });
 
-  it('offers the sources and days that the log has', () => {
+  it('offers the sources and days that occur in the log', () => {
     expect(sourcesOf(events)).toEqual(['ClusSvc', 'EventLog']);
     expect(daysOf(events, NINE)).toEqual([0, 1]);
     expect(daysOf([], NINE)).toEqual([]);
   });
 });
 
-describe('finding in a log', () => {
+describe('event log search', () => {
   const textOf = (one: WindowsEvent) => `${one.source} ${one.eventId}`;
   const find = (from: string | null, wanted: string, direction: 'previous' | 'next') =>
     findIn(events, from, { wanted, direction }, textOf)?.id ?? null;
 
-  it('goes from hit to hit and stops at the ends', () => {
+  it('moves between matches and stops at either end', () => {
     expect(find(null, 'clussvc', 'next')).toBe('2.1123');
     expect(find('2.1123', 'clussvc', 'next')).toBe('3.1069');
     expect(find('4.1069', 'clussvc', 'next')).toBeNull();
@@ -108,7 +108,7 @@ describe('finding in a log', () => {
     expect(find(null, '1069', 'previous')).toBe('4.1069');
   });
 
-  it('finds nothing by nothing', () => {
+  it('finds nothing for a blank query', () => {
     expect(find(null, '  ', 'next')).toBeNull();
     expect(neighbour(events, '4.1069', 'next')).toBeNull();
   });

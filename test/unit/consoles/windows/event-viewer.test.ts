@@ -8,7 +8,7 @@ import { levelCalled } from '../../../levels/support.ts';
 import { Room } from './room.ts';
 
 describe('Event Viewer', () => {
-  it('lists the newest first, each log by itself', () => {
+  it('lists each log separately, newest event first', () => {
     const room = new Room().boot();
     room.pass(1);
     room.give({ type: 'disconnectCable', port: 'NODE1/nic1' });
@@ -20,13 +20,13 @@ describe('Event Viewer', () => {
     expect(eventsOf(room.world, 'NODE1', 'Application')).toEqual([]);
   });
 
-  it('sorts what happened among the entries of ordinary days by its time', () => {
+  it('merges simulated events and routine entries by time', () => {
     const events = eventsOf(startWorld(levelCalled('26-another-colleague'), 1), 'NODE1', 'System');
     expect(events.some(({ type }) => type === 'routine')).toBe(true);
     expect(events.toSorted((a, b) => orderOf(b) - orderOf(a))).toEqual(events);
   });
 
-  it('has who logged on and off in the Security log', () => {
+  it('records logons and logoffs in the Security log', () => {
     const room = new Room().boot();
     expect(eventsOf(room.world, 'NODE1', 'Security')).toEqual([]);
     room.give({ type: 'logOff', node: 'NODE1' });
@@ -39,7 +39,7 @@ describe('Event Viewer', () => {
     expect(eventsOf(room.world, 'NODE2', 'Security')).toEqual([]);
   });
 
-  it('walks to the neighbours and stops at the ends', () => {
+  it('moves to adjacent events and stops at the end of the log', () => {
     const room = new Room().boot();
     room.give({ type: 'disconnectCable', port: 'NODE1/nic1' });
     const events = eventsOf(room.world, 'NODE1', 'System');

@@ -44,8 +44,8 @@ const configured = (node: string, address: string) =>
     netbios: true,
   }) as const;
 
-describe('the list of connections', () => {
-  it('says which cable is in, by the wiring', () => {
+describe('connection list', () => {
+  it('shows whether each cable is connected', () => {
     const room = new Room().boot();
     const rows = connectionRows(room.world, room.node('NODE1'));
     expect(rows.map(({ adapter, status, portLabel }) => [adapter, status, portLabel])).toEqual([
@@ -57,7 +57,7 @@ describe('the list of connections', () => {
     expect(connectionRows(room.world, room.node('NODE1'))[0]?.status).toBe('unplugged');
   });
 
-  it('says when the address is in use on the same wire', () => {
+  it('reports an IP address conflict on the same network segment', () => {
     const room = new Room().boot();
     room.address('NODE1', '10.1.0.21');
     room.give({ type: 'shutDownComputer', node: 'NODE1' });
@@ -70,8 +70,8 @@ describe('the list of connections', () => {
   });
 });
 
-describe('a double click on a connection', () => {
-  it('shows its status, sets it up while no cable is in, and enables it while it is disabled', async () => {
+describe('double-clicking a connection', () => {
+  it('opens Status if connected, opens Properties if unplugged, and enables it if disabled', async () => {
     await initI18n('en');
     await loadTexts('consoles');
     const room = new Room().boot();
@@ -102,8 +102,8 @@ describe('a double click on a connection', () => {
   });
 });
 
-describe('a connection that is disabled', () => {
-  it('is out of use with its cable in, gives its address free, and comes back as it was', () => {
+describe('disabling and repairing a connection', () => {
+  it('disconnects and releases the address while disabled, and restores the settings when enabled', () => {
     const room = new Room().boot();
     room.address('NODE1', '10.1.0.21');
     const first = () => connectionRows(room.world, room.node('NODE1'))[0];
@@ -122,7 +122,7 @@ describe('a connection that is disabled', () => {
     expect(room.query(taken)).toMatchObject({ reason: 'address.taken' });
   });
 
-  it('can be repaired when somebody answers: a DHCP server, or the DNS server', () => {
+  it('repairs successfully only if the DHCP or DNS server responds', () => {
     const room = new Room().boot();
     const failure = () => {
       const [row] = connectionRows(room.world, room.node('NODE1'));
@@ -136,8 +136,8 @@ describe('a connection that is disabled', () => {
   });
 });
 
-describe('further addresses of a connection', () => {
-  it('are taken for everybody else, and each only once', () => {
+describe('additional IP addresses', () => {
+  it('must be unique within the connection and across computers', () => {
     const room = new Room().boot();
     const more = [{ address: '10.1.0.61', mask: '255.255.0.0' }];
     room.give({ ...configured('NODE1', '10.1.0.21'), moreAddresses: more });
@@ -150,7 +150,7 @@ describe('further addresses of a connection', () => {
     const form = row === undefined ? null : formOf(row.nic);
     if (form === null) throw new Error('NODE1 has no connection.');
     expect(addressList(form).map(({ address }) => address)).toEqual(['10.1.0.21', '10.1.0.61']);
-    // Without the first address the second takes its place.
+    // If the first address is removed, the second becomes the primary address.
     expect(withAddresses(form, addressList(form).slice(1))).toMatchObject({
       address: '10.1.0.61',
       moreAddresses: [],
@@ -159,7 +159,7 @@ describe('further addresses of a connection', () => {
 });
 
 describe('Advanced Settings', () => {
-  it('moves a connection by one place and sends the whole order (W-37)', () => {
+  it('moves a connection by one position and sends the full binding order (W-37)', () => {
     const room = new Room().boot();
     const order = () => boundRows(room.world, room.node('NODE1')).map(({ adapter }) => adapter);
     expect(order()).toEqual(['nic1', 'nic2']);
@@ -171,7 +171,7 @@ describe('Advanced Settings', () => {
   });
 });
 
-describe('the TCP/IP sheet', () => {
+describe('TCP/IP property sheet', () => {
   const empty = (): TcpipForm => formOf(connectionOf(new Room()));
   const connectionOf = (room: Room) => {
     const [first] = connectionRows(room.world, room.node('NODE1'));
@@ -179,7 +179,7 @@ describe('the TCP/IP sheet', () => {
     return first.nic;
   };
 
-  it('opens with an automatic address and DNS server while nothing is set', () => {
+  it('defaults to obtaining the IP address and DNS server automatically', () => {
     expect(empty()).toMatchObject({
       isAutomatic: true,
       isDnsAutomatic: true,
@@ -188,7 +188,7 @@ describe('the TCP/IP sheet', () => {
     });
   });
 
-  it('takes the automatic DNS server away with the automatic address', () => {
+  it('turns off automatic DNS when a static address is selected', () => {
     expect(changeForm(empty(), { isAutomatic: false }).isDnsAutomatic).toBe(false);
     expect(changeForm(empty(), { isAutomatic: true }).isDnsAutomatic).toBe(true);
   });
@@ -201,22 +201,22 @@ describe('the TCP/IP sheet', () => {
     ['192.168.0.1', '255.255.255.0'],
     ['224.0.0.1', ''],
     ['', ''],
-  ])('knows the class mask of %s', (address, mask) => {
+  ])('derives the classful subnet mask for %s', (address, mask) => {
     expect(classMask(address)).toBe(mask);
   });
 
-  it('fills the mask only while it is empty', () => {
+  it('fills in the subnet mask only if it is empty', () => {
     const form = changeForm(empty(), { isAutomatic: false, address: '192.168.10.1' });
     expect(prefillMask(form).mask).toBe('255.255.255.0');
     expect(prefillMask({ ...form, mask: '255.255.0.0' }).mask).toBe('255.255.0.0');
   });
 
-  it('leaves greyed fields out of the command', () => {
+  it('omits disabled fields from the command', () => {
     const form = { ...empty(), address: '10.1.0.21', mask: '255.255.0.0', gateway: '10.1.0.1' };
     expect(commandOf(form, 'NODE1', 'nic1')).toMatchObject({ address: '', mask: '', gateway: '', dns: [] });
   });
 
-  it('ends in a command that the engine takes and that the sheet shows again', () => {
+  it('builds a valid command and shows the same values when reopened', () => {
     const room = new Room().boot();
     const form = changeForm(empty(), {
       isAutomatic: false,
@@ -236,7 +236,7 @@ describe('the TCP/IP sheet', () => {
     expect(connectionOf(room)).not.toHaveProperty('wins');
   });
 
-  it('asks the engine for its errors: unfinished address, wrong mask, gateway elsewhere', () => {
+  it('uses the engine to validate addresses, the subnet mask and the name', () => {
     const room = new Room().boot();
     const base = changeForm(empty(), { isAutomatic: false, address: '10.1.0.21', mask: '255.255.0.0' });
     const reasonOf = (patch: Partial<TcpipForm>) => {
@@ -253,23 +253,23 @@ describe('the TCP/IP sheet', () => {
   });
 });
 
-describe('the list of WINS servers', () => {
+describe('WINS server list', () => {
   const list = (selected: number | null, ...servers: string[]): WinsList => ({ servers, selected });
 
-  it('takes a further server last and a changed one where it is', () => {
+  it('appends a new server and edits an existing one in place', () => {
     expect(withServer(list(null), 'a')).toEqual(list(0, 'a'));
     expect(withServer(list(0, 'a', 'b'), 'c')).toEqual(list(2, 'a', 'b', 'c'));
     expect(withEdited(list(1, 'a', 'b', 'c'), 'x')).toEqual(list(1, 'a', 'x', 'c'));
   });
 
-  it('loses the chosen server and chooses the next, or the last', () => {
+  it('removes the selected server and selects the next or last one', () => {
     expect(withoutSelected(list(0, 'a', 'b', 'c'))).toEqual(list(0, 'b', 'c'));
     expect(withoutSelected(list(2, 'a', 'b', 'c'))).toEqual(list(1, 'a', 'b'));
     expect(withoutSelected(list(0, 'a'))).toEqual(list(null));
     expect(withoutSelected(list(null, 'a'))).toEqual(list(null, 'a'));
   });
 
-  it('moves the chosen server by one place, also among equal ones', () => {
+  it('moves the selected server by one position, even if there are duplicates', () => {
     expect(shifted(list(2, 'a', 'b', 'c'), -1)).toEqual(list(1, 'a', 'c', 'b'));
     expect(shifted(list(0, 'a', 'b', 'c'), 1)).toEqual(list(1, 'b', 'a', 'c'));
     expect(shifted(list(2, 'a', 'b', 'a'), -1)).toEqual(list(1, 'a', 'a', 'b'));

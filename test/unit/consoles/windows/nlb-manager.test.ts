@@ -26,7 +26,7 @@ const host = (node: string, priority: number) => ({
   initialState: 'started' as const,
 });
 
-/** Level 20 with both servers in a cluster of four rules. */
+/** Returns level 20 with both servers in an NLB cluster that has four port rules. */
 function balanced(): Session {
   const level = levelCalled('20-glass-doors');
   const session = createSession({ level, seed: 3 });
@@ -52,7 +52,7 @@ const give = (session: Session, command: Command) =>
 function webTwo(session: Session): { readonly nlb: NlbCluster; readonly host: NlbHost } {
   const { world } = session.frame();
   const found = nlbHostNamed(world, 'WEB2');
-  if (world.nlb === undefined || found === undefined) throw new Error('WEB2 is no host');
+  if (world.nlb === undefined || found === undefined) throw new Error('WEB2 is not an NLB host.');
   return { nlb: world.nlb, host: found };
 }
 
@@ -63,15 +63,15 @@ function rulesOf(session: Session) {
   return { first, second, others, own };
 }
 
-describe('the port rules of a host in Network Load Balancing Manager', () => {
-  test('show Equal and the priority of the host until it has something of its own (B-14)', () => {
+describe('host port rules in Network Load Balancing Manager', () => {
+  test('default to Equal load and the host priority (B-14)', () => {
     const { first, second } = rulesOf(balanced());
     expect(first.share).toEqual({ load: null, handlingPriority: 2 });
     expect(second.share).toEqual({ load: null, handlingPriority: 2 });
     expect(shareCommand('WEB2', first, first.share)).toBeNull();
   });
 
-  test('make commands of what was changed alone, and show it afterwards', () => {
+  test('send only changed values and then display them', () => {
     const session = balanced();
     const { first, second } = rulesOf(session);
     const load = shareCommand('WEB2', first, { ...first.share, load: 20 });
@@ -89,7 +89,7 @@ describe('the port rules of a host in Network Load Balancing Manager', () => {
     expect(rulesOf(session).first.share.load).toBeNull();
   });
 
-  test('are barred where nothing is the own of a host, each for its reason (B-9)', () => {
+  test('explain why a rule has no editable per-host settings (B-9)', () => {
     const session = balanced();
     const { first, second, others, own } = rulesOf(session);
     expect([first, second, ...others].map((row) => shareBarred(own, row))).toEqual([
@@ -104,7 +104,7 @@ describe('the port rules of a host in Network Load Balancing Manager', () => {
     expect(shareBarred(after.own, after.first)).toBe('ownRules');
   });
 
-  test('are closed one by one or all at once, and opened again (B-26)', () => {
+  test('can be drained, disabled and enabled, individually or together (B-26)', () => {
     const session = balanced();
     const ports = () => {
       const { first, second } = rulesOf(session);
@@ -119,14 +119,14 @@ describe('the port rules of a host in Network Load Balancing Manager', () => {
   });
 });
 
-test('Host Parameters retain the suspended state where it is ticked (B-19)', () => {
+test('Host Parameters retains the suspended state if the check box is selected (B-19)', () => {
   const { fields } = newNlb(balanced().frame().world, 'connect');
   expect(hostCommand(fields)).not.toHaveProperty('retainSuspended');
   expect(hostCommand({ ...fields, retainSuspended: true })).toMatchObject({ retainSuspended: true });
 });
 
-describe('a load-balanced cluster as a whole', () => {
-  test('is controlled by one order, which each host follows that can (B-24, B-25)', () => {
+describe('NLB cluster', () => {
+  test('applies a control command to every host that accepts it (B-24, B-25)', () => {
     const session = balanced();
     const asked: string[] = [];
     const query = (command: Command) => session.query(command);
@@ -159,7 +159,7 @@ describe('a load-balanced cluster as a whole', () => {
     expect(asked).toEqual(['WEB1', 'WEB2']);
   });
 
-  test('shows which ports all of its hosts answer, and which only some (B-26)', () => {
+  test("shows a port rule's state as mixed if the hosts differ (B-26)", () => {
     const session = balanced();
     const states = () => {
       const { nlb } = webTwo(session);
@@ -171,7 +171,7 @@ describe('a load-balanced cluster as a whole', () => {
     expect(states().slice(0, 2)).toEqual(['draining', 'enabled']);
   });
 
-  test('answers to further addresses, is deleted with all of its hosts, and the log tells of both', () => {
+  test('supports additional addresses, and logs the removal of each host when deleted', () => {
     const session = balanced();
     const more = { address: '10.1.0.60', mask: '255.255.0.0' };
     const twice: Command = { type: 'setNlbAddresses', moreAddresses: [more, more] };

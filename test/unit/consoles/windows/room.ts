@@ -15,12 +15,15 @@ import { ms } from '#kernel';
 import { type DeviceModelName, deviceModels } from '#levels';
 import { exampleDirectory } from '../../../../src/scenarios/lab-setup.ts';
 
-/** Two servers, a switch, a domain controller and an array with two disks: cabled, with power, not switched on. */
+/**
+ * Two servers, a switch, a domain controller and a storage array with two disks. Everything is cabled, but
+ * the two servers are powered off.
+ */
 export class Room {
   world: World = createWorld(setup, 1);
   private seq = 0;
 
-  /** Gives a command and fails the test when it is refused. */
+  /** Executes a command and throws if it is rejected. */
   give(command: Command): void {
     const verdict = this.attempt(command);
     if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason} ${JSON.stringify(verdict.params)}`);
@@ -40,7 +43,7 @@ export class Room {
     this.world = drainUntil(this.world, ms(this.world.now + minutes * 60_000));
   }
 
-  /** Switches both servers on and waits until Windows runs. */
+  /** Powers on both servers and waits for Windows to start. */
   boot(): this {
     for (const device of ['NODE1', 'NODE2']) this.give({ type: 'pressPowerButton', device });
     this.pass(20);
@@ -53,7 +56,7 @@ export class Room {
     return node;
   }
 
-  /** Gives the public connection of a server an address with the controller as DNS server. */
+  /** Assigns an address to a server's public connection and uses the domain controller for DNS. */
   address(node: string, address: string): void {
     this.give({
       type: 'configureConnection',

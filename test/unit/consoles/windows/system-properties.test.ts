@@ -11,7 +11,7 @@ const node = new Room().boot().node('NODE1');
 const identity = (fields: Partial<ComputerNode>) => identityOf({ ...node, ...fields });
 
 describe('System Properties', () => {
-  it('names the computer by the domain that it is in, or by its workgroup (L-46)', () => {
+  it('shows the full computer name and its domain or workgroup (L-46)', () => {
     expect(identity({})).toEqual({
       fullName: 'NODE1.corp.example',
       kind: 'domain',
@@ -25,7 +25,7 @@ describe('System Properties', () => {
     });
   });
 
-  it('greys Change only where no name of a domain would help', () => {
+  it('disables Change only if every domain name would be rejected', () => {
     const refused = (reason: 'domain.alreadyMember' | 'directory.unreachable'): Verdict => ({
       ok: false,
       reason,

@@ -24,8 +24,8 @@ const filled: UserForm = {
   passwordNeverExpires: true,
 };
 
-describe('the directory', () => {
-  it('shows controllers, joined computers, groups and accounts, sorted', () => {
+describe('Active Directory object list', () => {
+  it('shows domain controllers, member computers, groups and accounts in sorted order', () => {
     const room = new Room().boot();
     const names = (container: Parameters<typeof objectsIn>[1]) =>
       objectsIn(room.world, container).map((object) => object.name);
@@ -39,8 +39,8 @@ describe('the directory', () => {
   });
 });
 
-describe('the New User wizard', () => {
-  it('composes the full name until somebody writes another', () => {
+describe('New User wizard', () => {
+  it('generates the full name until it is edited manually', () => {
     const first = changeUserForm(emptyUserForm, { firstName: 'Ada' });
     const both = changeUserForm(first, { lastName: 'King', initials: 'L' });
     expect(both.fullName).toBe('Ada L. King');
@@ -48,12 +48,12 @@ describe('the New User wizard', () => {
     expect(changeUserForm(own, { firstName: 'Augusta' }).fullName).toBe('Countess');
   });
 
-  it('starts with the box ticked that makes a service account useless', () => {
+  it('requires a password change by default, which would break a service account', () => {
     expect(emptyUserForm.mustChangePassword).toBe(true);
     expect(emptyUserForm.passwordNeverExpires).toBe(false);
   });
 
-  it('names what is missing or does not go together', () => {
+  it('reports missing and conflicting values', () => {
     expect(nameProblem(emptyUserForm)).toBe('fullNameMissing');
     expect(nameProblem({ ...filled, logonName: ' ' })).toBe('logonNameMissing');
     expect(nameProblem(filled)).toBeNull();
@@ -62,7 +62,7 @@ describe('the New User wizard', () => {
     expect(passwordProblem(filled)).toBeNull();
   });
 
-  it('shows the refusals of the engine on the page that they belong to', () => {
+  it('shows each engine rejection on the relevant page', () => {
     const room = new Room().boot();
     const refusalOn = (page: UserPage, patch: Partial<UserForm>) =>
       pageRefusal(userWizard, { page, fields: { ...filled, ...patch } }, 'password', room.query)?.reason ??
